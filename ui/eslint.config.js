@@ -35,6 +35,22 @@ export default defineConfig(
     // TypeScript checks this, and knows the types of the DOM, which ESLint takes for undefined variables.
     rules: { 'no-undef': 'off' },
   },
+  {
+    rules: {
+      'no-restricted-imports': [
+        'error',
+        {
+          patterns: [
+            {
+              regex: '^texts:|/words\\.svelte$',
+              importNames: ['say', 'tell', 'word'],
+              message: "Import { t } from 'texts:NAME', 'texts:ONE+OTHER' or 'texts:base'.",
+            },
+          ],
+        },
+      ],
+    },
+  },
   // Every staff page takes an `id`, and those that have no use for it name it `_`.
   { rules: { '@typescript-eslint/no-unused-vars': ['error', { varsIgnorePattern: '^_$' }] } },
 );

@@ -28,7 +28,19 @@ export const GROUPS = {
   finance: ['identity', 'selling'],
   reports: ['identity', 'catalogue', 'selling', 'finance'],
   operations: ['identity', 'selling'],
-  shell: ['identity', 'catalogue', 'messages', 'door', 'imports', 'subscriptions', 'customers', 'selling', 'finance', 'reports', 'operations'],
+  shell: [
+    'identity',
+    'catalogue',
+    'messages',
+    'door',
+    'imports',
+    'subscriptions',
+    'customers',
+    'selling',
+    'finance',
+    'reports',
+    'operations',
+  ],
 };
 
 /** They start a page or the service worker, and are the only files outside the folders. */

@@ -1,4 +1,5 @@
 //! Provides `texts:NAME`, whose importers can rely on the texts of `locales/LANGUAGE/NAME.json`, and `virtual:languages`.
+//! `texts:ONE+OTHER` has the texts of both.
 //!
 //! In development, `texts:NAME` awaits its texts. A build must have no top-level `await`: when two imports share a module that
 //! is still waiting, Safari runs the second too early (WebKit bug 242740). There, each `import()` loads the texts that its
@@ -10,6 +11,8 @@ import { writeTypes } from './types.mjs';
 
 const RUNTIME = JSON.stringify(join(import.meta.dirname, '../../src/lib/i18n/words.svelte.ts'));
 const TEXTS = '\0texts:';
+/** Every page has loaded these texts before it starts. */
+const BASE = 'base';
 
 /** What a language calls itself, as it stands in a list. */
 function ownName(tag) {
@@ -29,8 +32,11 @@ export const modules = (loader, prelude = () => '') => ({
     handler(id) {
       if (!id.startsWith(TEXTS)) return `${lists()} export const importTexts = ${loader()};`;
       const name = id.slice(TEXTS.length);
+      const exports = `export { say as t, say, say as word, say as tell } from ${RUNTIME};`;
+      const several = name.split('+');
+      if (several.length > 1) return `${several.map((one) => `import 'texts:${one}';`).join(' ')} ${exports}`;
       if (!namesIn('en').includes(name)) this.error(`there is no locales/en/${name}.json`);
-      return `${prelude(name)} export { say, say as word, say as tell } from ${RUNTIME};`;
+      return name === BASE ? exports : `${prelude(name)} ${exports}`;
     },
   },
 });
@@ -76,7 +82,9 @@ function needsOf(context, chunks) {
     for (const id of ids) for (const importer of context.getModuleInfo(id)?.importers ?? []) ids.add(importer);
     return ids;
   };
-  const users = namesIn('en').map((name) => [name, importers(name)]);
+  const users = namesIn('en')
+    .filter((name) => name !== BASE)
+    .map((name) => [name, importers(name)]);
   const own = Object.fromEntries(
     Object.entries(chunks).map(([file, { moduleIds, facadeModuleId, imports }]) => {
       const ids = [...moduleIds, facadeModuleId];

@@ -5,7 +5,7 @@ import { type Problem, problemOf } from '$lib/api/problem';
 import { orderFee, repeatedCodes } from '$domain/basket/adjustments';
 import { sumOfLines, ticketsTotal } from '$domain/basket/tickets';
 import { dayShort, lasting, money, time } from '$lib/i18n/format';
-import { say } from '$lib/i18n/words.svelte';
+import { t } from 'texts:base';
 import { reductionName } from '$domain/orders/reductions';
 import { cost, type Line, once, places, total } from '$domain/seat-map/cart';
 import { AISLE } from '$domain/seat-map/house';
@@ -39,14 +39,14 @@ const ticketsIn = ({ hold }: Held) => hold.places.length + sumOf((hold.areas ?? 
 const nameOf = ({ title, showtime: s }: Held) =>
   `${title}, ${dayShort(s.starts_at, zone(s))}, ${time(s.starts_at, zone(s))}`;
 const removeButton = (name: string, onclick: () => void) =>
-  h('button.round', { 'aria-label': `${say('remove')}: ${name}`, onclick }, icon('M6 6l12 12M18 6 6 18'));
+  h('button.round', { 'aria-label': `${t('remove')}: ${name}`, onclick }, icon('M6 6l12 12M18 6 6 18'));
 
 function refusalView(choice: Choice): Child {
   const { refusal, showtime, house } = choice;
   const { id, event } = showtime;
   if (!refusal) return false;
   if (refusal.code === 'no-wheelchair') return noSpaceNote(choice);
-  if (refusal.code === 'queue-required') return problemNote(refusal, link(event, `/q/${id}`, say('queue.join')));
+  if (refusal.code === 'queue-required') return problemNote(refusal, link(event, `/q/${id}`, t('queue.join')));
   if (refusal.code === 'proof-required') return problemNote(refusal, link(event, `/s/${id}`, word('shop')));
   if (refusal.code === 'not-enough-places')
     return problemNote(refusal, showtime.waitlist.open && link(event, ...whenSoldOut(showtime)));
@@ -59,9 +59,9 @@ function refusalView(choice: Choice): Child {
   const seats = inWords(instead.map(({ label }) => label)).join('; ');
   return note(
     'warn',
-    say('problem.orphan-seat'),
-    seats ? `${say('orphan.instead')} ${seats}` : say('orphan.more'),
-    !!seats && h('button.button.small', { onclick: repair }, say('orphan.repair')),
+    t('problem.orphan-seat'),
+    seats ? `${t('orphan.instead')} ${seats}` : t('orphan.more'),
+    !!seats && h('button.button.small', { onclick: repair }, t('orphan.repair')),
   );
 }
 
@@ -167,7 +167,7 @@ export class Basket {
       types.length > 1 &&
         h(
           'select',
-          { 'aria-label': `${say('type')}, ${seat}`, value: line.type.id, onchange },
+          { 'aria-label': `${t('type')}, ${seat}`, value: line.type.id, onchange },
           ...types.map((type) =>
             h(
               'option',
@@ -245,8 +245,8 @@ export class Basket {
       {},
       h('h3', { id: 'basket', tabindex: -1 }, word('basket.title')),
       choice && !selling && !held
-        ? note('warn', say('problem.not-on-sale'))
-        : choice?.isSoldOut && note('warn', say('state.soldout'), '', link(showtime.event, ...whenSoldOut(showtime))),
+        ? note('warn', t('problem.not-on-sale'))
+        : choice?.isSoldOut && note('warn', t('state.soldout'), '', link(showtime.event, ...whenSoldOut(showtime))),
       h(
         'ul.plain.lines',
         {},
@@ -255,7 +255,7 @@ export class Basket {
       ),
       !!currency &&
         fee > 0 &&
-        h('p.held.small', {}, h('span', {}, say('fee.once')), exact(money({ amount: fee, currency }))),
+        h('p.held.small', {}, h('span', {}, t('fee.once')), exact(money({ amount: fee, currency }))),
       !!currency &&
         saving > 0 &&
         h(
@@ -288,7 +288,7 @@ export class Basket {
         h(
           'p.small.dim',
           {},
-          `${held ? '' : word(showtime.timed_entry ? 'basket.more.slot' : 'basket.more', { time: holdTime })} ${say('prices.whole')}`,
+          `${held ? '' : word(showtime.timed_entry ? 'basket.more.slot' : 'basket.more', { time: holdTime })} ${t('prices.whole')}`,
         ),
     );
     const bar = h(
@@ -315,7 +315,7 @@ export class Basket {
             'span.words',
             {},
             h('span.small', {}, word('basket.tickets', { n: places(lines) + sumOf(others.map(ticketsIn)) })),
-            h('strong.num', { translate: 'no', 'data-total': '' }, repeated ? say('price.from', { price }) : price),
+            h('strong.num', { translate: 'no', 'data-total': '' }, repeated ? t('price.from', { price }) : price),
           ),
         h('button.button.main', { 'aria-disabled': !ready, onclick: next }, word(busy ? 'basket.busy' : label)),
       ),

@@ -1,7 +1,7 @@
 // Timed entry in the widget: first the day, then the time.
 import { cluster } from '$lib/api/clock';
 import { day, time } from '$lib/i18n/format';
-import { say } from '$lib/i18n/words.svelte';
+import { t } from 'texts:base';
 import { partsOf, weekdayMark } from '$domain/showtimes/night-slots';
 import { zone } from '$domain/showtimes/sale';
 import { dayLines, hasEarlier, type SlotPicker } from '$domain/showtimes/slot-picker';
@@ -30,8 +30,8 @@ export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, op
     {},
     h(
       'div.slot-days',
-      { role: 'group', 'aria-label': say('showtimes') },
-      hasEarlier(picker.state) && h('button.chip', { onclick: () => picker.showEarlier() }, say('slots.earlier')),
+      { role: 'group', 'aria-label': t('showtimes') },
+      hasEarlier(picker.state) && h('button.chip', { onclick: () => picker.showEarlier() }, t('slots.earlier')),
       ...days.map((one) =>
         h(
           'button.chip',
@@ -39,9 +39,9 @@ export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, op
           ...dayLines(one).map((line) => h('span', {}, line)),
         ),
       ),
-      next && h('button.chip', { onclick: () => picker.choose(next) }, say('slots.later')),
+      next && h('button.chip', { onclick: () => picker.choose(next) }, t('slots.later')),
     ),
-    h('label.field', {}, h('span', {}, say('slots.date')), h('input', { type: 'date', min: firstDay, onchange })),
+    h('label.field', {}, h('span', {}, t('slots.date')), h('input', { type: 'date', min: firstDay, onchange })),
     problem && problemNote(problem),
     h('h3', { 'aria-live': 'polite' }, day(chosen, 'UTC')),
     slots?.length
@@ -53,6 +53,6 @@ export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, op
             ...part.slots.map(tile),
           ]),
         )
-      : h('p', { role: 'status' }, slots ? say('slots.none') : word('loading')),
+      : h('p', { role: 'status' }, slots ? t('slots.none') : word('loading')),
   );
 }

@@ -1,7 +1,7 @@
 <!-- A list as a table. It scrolls sideways if it must, and by default each row is a card on a phone. -->
 <script lang="ts" generics="Row extends { id: string }">
   import type { Snippet } from 'svelte';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
 
   type Props = {
     /** The headings. A column of numbers has the class `n`. */
@@ -39,5 +39,5 @@
   </table>
 </div>
 {#if rows.length > pages * pageSize}
-  <footer><button class="button" type="button" onclick={() => (pages += 1)}>{say('more')}</button></footer>
+  <footer><button class="button" type="button" onclick={() => (pages += 1)}>{t('more')}</button></footer>
 {/if}

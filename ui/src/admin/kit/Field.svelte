@@ -1,7 +1,7 @@
 <!-- An input with its label, and a hint that an error replaces. -->
 <script lang="ts" generics="Value extends string | number | null">
   import type { HTMLInputAttributes } from 'svelte/elements';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
 
   type Props = Omit<HTMLInputAttributes, 'value'> & {
     label: string;
@@ -28,7 +28,7 @@
 <div class="field">
   <label for={id}>
     {label}
-    {#if optional}<span class="dim">{say('optional')}</span>{/if}
+    {#if optional}<span class="dim">{t('optional')}</span>{/if}
   </label>
   <input
     {id}

@@ -1,7 +1,7 @@
 <!-- A file input that looks like the other buttons and speaks the page's language. -->
 <script lang="ts">
   import type { HTMLInputAttributes } from 'svelte/elements';
-  import { tell } from 'texts:admin';
+  import { t } from 'texts:admin';
 
   type Props = HTMLInputAttributes & { label: string; hint?: string; error?: string };
   let { label, hint, error, ...input }: Props = $props();
@@ -12,7 +12,7 @@
   <span>{label}</span>
   <span class="choice">
     <input type="file" aria-invalid={!!error} {...input} bind:files />
-    <span class="button" aria-hidden="true">{tell('file.choose')}</span>
+    <span class="button" aria-hidden="true">{t('file.choose')}</span>
     <!-- Without a name the file is used at once, and the page shows the result. -->
     {#if input.name}<span class="small dim" aria-hidden="true">{files?.[0]?.name}</span>{/if}
   </span>

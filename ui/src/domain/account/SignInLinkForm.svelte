@@ -3,13 +3,13 @@
   import { untrack } from 'svelte';
   import { client, given } from '$lib/api/client';
   import { knownAs, rememberedBuyer } from '$lib/api/kept';
-  import { language, say } from '$lib/i18n/words.svelte';
+  import { language } from '$lib/i18n/words.svelte';
   import { brand } from '$lib/components/brand.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { here } from '$lib/navigation/router.svelte';
   import { keepWayBack } from './return-path';
-  import { tell } from 'texts:sign-in';
+  import { t } from 'texts:sign-in';
 
   type Props = {
     /** The link leads to this performance's seats, on any device. */
@@ -45,15 +45,15 @@
 <svelte:document onvisibilitychange={catchUp} />
 
 <form class="stack" onsubmit={send}>
-  <p>{lead ?? tell('signin.lead')}</p>
+  <p>{lead ?? t('signin.lead')}</p>
   <label class="field">
-    <span>{say('form.email')}</span>
+    <span>{t('form.email')}</span>
     <input type="email" autocomplete="email" required maxlength="200" bind:value={email} />
   </label>
   {#if work.problem}<ProblemBox problem={work.problem} />{/if}
-  <button class="button" class:main={isMain}>{tell('signin.send')}</button>
+  <button class="button" class:main={isMain}>{t('signin.send')}</button>
   <div role="status">
-    {#if sentTo}<p class="note good" data-sent>{tell('signin.sent', { email: sentTo })}</p>{/if}
+    {#if sentTo}<p class="note good" data-sent>{t('signin.sent', { email: sentTo })}</p>{/if}
   </div>
 </form>
 

@@ -5,19 +5,19 @@
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { receivedAt } from './withdrawal-period';
-  import { tell } from 'texts:withdraw';
+  import { t } from 'texts:withdraw';
 
   let { notice }: { notice: Schemas['Termination'] } = $props();
   const { ends } = $derived(notice);
 </script>
 
 <p>
-  <strong>{tell(`withdraw.contract.${notice.contract}`)}</strong><br />
-  {#if !ends}{tell('withdraw.says')}
-  {:else if ends === 'term' || ends === 'now'}{tell(`withdraw.says.${ends}`)}
-  {:else}<Filled text={tell('withdraw.says.day')} day={day(ends, 'UTC')} />{/if}<br />
+  <strong>{t(`withdraw.contract.${notice.contract}`)}</strong><br />
+  {#if !ends}{t('withdraw.says')}
+  {:else if ends === 'term' || ends === 'now'}{t(`withdraw.says.${ends}`)}
+  {:else}<Filled text={t('withdraw.says.day')} day={day(ends, 'UTC')} />{/if}<br />
   <Exact text="{notice.name}, {notice.email}" /><br />
-  {#if notice.reference}<Filled text={tell('withdraw.says.reference')} entered={notice.reference} /><br />{/if}
-  {#if notice.reason}<Filled text={tell('withdraw.says.reason')} entered={notice.reason} /><br />{/if}
-  <Filled text={tell('withdraw.says.received')} time={receivedAt(notice.received_at)} />
+  {#if notice.reference}<Filled text={t('withdraw.says.reference')} entered={notice.reference} /><br />{/if}
+  {#if notice.reason}<Filled text={t('withdraw.says.reason')} entered={notice.reason} /><br />{/if}
+  <Filled text={t('withdraw.says.received')} time={receivedAt(notice.received_at)} />
 </p>

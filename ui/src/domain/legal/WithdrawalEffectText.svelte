@@ -3,20 +3,20 @@
   import type { Schemas } from '$lib/api/client';
   import { day, money } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
-  import { tell } from 'texts:withdraw';
+  import { t } from 'texts:withdraw';
 
   let { notice }: { notice: Schemas['Termination'] } = $props();
   const { contract, ends, effect } = $derived(notice);
 </script>
 
-{#if effect?.last_day}<Filled text={tell('withdraw.effect.last_day')} day={day(effect.last_day, 'UTC')} />
-{:else if effect?.stays_member}{tell('withdraw.effect.stays_member')}
-{:else}{tell(`withdraw.effect.${ends === 'term' && contract === 'subscription' ? 'season' : contract}`)}{/if}
-{#if effect?.refund.amount}<strong><Filled text={tell('withdraw.refund')} sum={money(effect.refund)} /></strong>
-  {tell('withdraw.refund.way')}{/if}
+{#if effect?.last_day}<Filled text={t('withdraw.effect.last_day')} day={day(effect.last_day, 'UTC')} />
+{:else if effect?.stays_member}{t('withdraw.effect.stays_member')}
+{:else}{t(`withdraw.effect.${ends === 'term' && contract === 'subscription' ? 'season' : contract}`)}{/if}
+{#if effect?.refund.amount}<strong><Filled text={t('withdraw.refund')} sum={money(effect.refund)} /></strong>
+  {t('withdraw.refund.way')}{/if}
 {#if effect?.set_off}
   <Filled
-    text={tell(`withdraw.set_off.${contract === 'subscription' ? 'dates' : 'savings'}`)}
+    text={t(`withdraw.set_off.${contract === 'subscription' ? 'dates' : 'savings'}`)}
     sum={money(effect.set_off)}
   />
 {/if}

@@ -4,7 +4,7 @@
   import { money } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
   import { lineName } from './lines';
-  import { tell } from 'texts:lines';
+  import { t } from 'texts:lines';
 
   let { extras }: { extras: Schemas['FollowingExtra'][] } = $props();
 </script>
@@ -12,7 +12,7 @@
 {#each extras as extra, n (n)}
   <p class={['small', !extra.moves_to && 'note warn']} data-following>
     <Filled
-      text={tell(extra.moves_to ? 'lines.exchange.moves' : 'lines.exchange.refunded')}
+      text={t(extra.moves_to ? 'lines.exchange.moves' : 'lines.exchange.refunded')}
       line={lineName({ ...extra, kind: 'extra' })}
       sum={money(extra.total)}
     />

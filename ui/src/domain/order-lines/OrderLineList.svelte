@@ -6,7 +6,7 @@
   import Filled from '$lib/components/Filled.svelte';
   import { lineName, linesOf } from './lines';
   import { statusOf, wasDonated } from './line-status';
-  import { tell } from 'texts:lines';
+  import { t } from 'texts:lines';
 
   type Props = {
     order: Schemas['Order'];
@@ -43,30 +43,33 @@
       <strong>{lineName(line)}</strong>
       {#if status}
         <span class="tag" class:ok={status === 'to_collect'} class:warn={status === 'unpaid'}>
-          {#if part}<Filled text={tell('lines.partly_refunded')} sum={money(part)} />
-          {:else if status === 'refunded' && !addition && wasDonated(order, line)}{tell('lines.donated')}
-          {:else}{tell(`lines.${status}`)}{/if}
+          {#if part}<Filled text={t('lines.partly_refunded')} sum={money(part)} />
+          {:else if status === 'refunded' && !addition && wasDonated(order, line)}{t('lines.donated')}
+          {:else}{t(`lines.${status}`)}{/if}
         </span>
       {/if}
       {#if line.refunded && status !== 'refunded'}
-        <div class="small">{tell('lines.some_refunded', { n: line.refunded })}</div>
+        <div class="small">{t('lines.some_refunded', { n: line.refunded })}</div>
       {/if}
       {#if performance}<div class="small dim">{performance}</div>{/if}
       {#if line.gift?.code && !status}
         {@const { code, balance, message } = line.gift}
-        <div data-code><Filled text={tell('lines.code')} {code} /></div>
+        <div data-code><Filled text={t('lines.code')} {code} /></div>
         {#if balance && balance.amount !== line.price.amount}
-          <div class="small"><Filled text={tell('lines.balance')} sum={money(balance)} /></div>
+          <div class="small"><Filled text={t('lines.balance')} sum={money(balance)} /></div>
         {/if}
         {#if message}<div class="small dim message" translate="no">{message}</div>{/if}
       {/if}
       {#if line.membership && !status && isForBuyer}
         {@const { membership } = line}
-        {#await import('$domain/memberships/BoughtMembershipNotice.svelte') then { default: Bought }}<Bought {membership} {order} />{/await}
+        {#await import('$domain/memberships/BoughtMembershipNotice.svelte') then { default: Bought }}<Bought
+            {membership}
+            {order}
+          />{/await}
       {/if}
       {#if addition}
         <a class="small" href={linkTo(addition)}>
-          <Filled text={tell('lines.addition')} reference={addition.booking_reference} />
+          <Filled text={t('lines.addition')} reference={addition.booking_reference} />
         </a>
       {/if}
     </div>

@@ -5,7 +5,7 @@
   import Filled from '$lib/components/Filled.svelte';
   import { chargedLines, lineName, refundedLines } from './lines';
   import { goingWith } from './line-status';
-  import { tell } from 'texts:lines';
+  import { t } from 'texts:lines';
 
   type Props = { order: Schemas['Order']; tickets: string[]; lines: Schemas['RefundedLine'][] | undefined };
   let { order, tickets, lines }: Props = $props();
@@ -16,7 +16,7 @@
 
 {#snippet sentence(key: 'included' | 'later' | 'staying', names: string[])}
   {#if names.length}
-    <p class="small" data-refund-lines={key}><Filled text={tell(`lines.refund.${key}`)} lines={names.join(' · ')} /></p>
+    <p class="small" data-refund-lines={key}><Filled text={t(`lines.refund.${key}`)} lines={names.join(' · ')} /></p>
   {/if}
 {/snippet}
 

@@ -1,4 +1,4 @@
 import type { Schemas } from '$lib/api/client';
-import { tell } from 'texts:lines';
+import { t } from 'texts:lines';
 
-export const headingOf = ({ items }: Schemas['Order']): string => tell(items.length ? 'lines.also' : 'lines.only');
+export const headingOf = ({ items }: Schemas['Order']): string => t(items.length ? 'lines.also' : 'lines.only');

@@ -1,6 +1,6 @@
 // What an order sells beside places: extras, donations, memberships and a gift voucher.
 import type { Schemas } from '$lib/api/client';
-import { say } from '$lib/i18n/words.svelte';
+import { t } from 'texts:base';
 
 type Line = Schemas['OrderLine'];
 type Order = Pick<Schemas['Order'], 'lines' | 'gift'>;
@@ -30,9 +30,9 @@ export function lineName({
   quantity,
   membership,
 }: Pick<Line, 'kind' | 'name' | 'quantity' | 'membership'>): string {
-  if (kind === 'gift_voucher') return say('gift');
-  if (kind === 'membership') return say(membership?.gift ? 'membership.gift' : 'membership', { scheme: name });
-  return kind === 'donation' ? say('donation', { fund: name }) : `${quantity} × ${name}`;
+  if (kind === 'gift_voucher') return t('gift');
+  if (kind === 'membership') return t(membership?.gift ? 'membership.gift' : 'membership', { scheme: name });
+  return kind === 'donation' ? t('donation', { fund: name }) : `${quantity} × ${name}`;
 }
 
 export const receiptLines = (order: Order): { name: string; total: Schemas['Money'] }[] =>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { money, sum } from '$lib/i18n/format';
-  import { say } from 'texts:order';
+  import { t } from 'texts:order';
   import Exact from '$lib/components/Exact.svelte';
 
   let { refunds, total }: { refunds: Schemas['Refund'][]; total: Schemas['Money'] } = $props();
@@ -19,9 +19,9 @@
 {#if returned.amount}
   <table class="receipt">
     <tbody>
-      <tr><th scope="row">{say('receipt.returned')}</th><td><Exact text="−{money(returned)}" /></td></tr>
+      <tr><th scope="row">{t('receipt.returned')}</th><td><Exact text="−{money(returned)}" /></td></tr>
       <tr class="all">
-        <th scope="row">{say('receipt.left')}</th><td>
+        <th scope="row">{t('receipt.left')}</th><td>
           <Exact text={money({ ...total, amount: total.amount - returned.amount })} />
         </td>
       </tr>

@@ -1,12 +1,12 @@
 // Ticket types of which only so many are sold. The server's count leaves out what the visitor already holds.
 import { client, given } from '$lib/api/client';
-import { say } from '$lib/i18n/words.svelte';
+import { t } from 'texts:base';
 import type { Line } from './cart';
 import type { TicketType, Tier } from './tiers';
 
 /** Empty for a type without a quota. */
 export const leftText = (left: number | undefined): string =>
-  left === undefined ? '' : left > 0 ? say('state.left', { n: left }) : say('state.soldout');
+  left === undefined ? '' : left > 0 ? t('state.left', { n: left }) : t('state.soldout');
 
 /** All price tiers share the quota of a type. */
 export const countOf = (lines: Line[], type: string | undefined): number =>

@@ -1,6 +1,6 @@
 // Time slots after midnight. They are set apart and named by both days, so that nobody books the wrong night.
 import { date } from '$lib/i18n/format';
-import { say } from '$lib/i18n/words.svelte';
+import { t } from 'texts:base';
 import { daysLater, eveningOf, isAtNight } from './evenings';
 import { dayOf, type Slot, timeOf } from './slots';
 
@@ -8,7 +8,7 @@ import { dayOf, type Slot, timeOf } from './slots';
 export type Part = { title: string; slots: Slot[] };
 
 const weekday = (day: string) => date(day, 'UTC', { weekday: 'long' });
-const nightBefore = (day: string) => say('slots.night', { from: weekday(daysLater(day, -1)), to: weekday(day) });
+const nightBefore = (day: string) => t('slots.night', { from: weekday(daysLater(day, -1)), to: weekday(day) });
 
 /** Whether a day's slots end late enough for the evening to go on after midnight. */
 export const endsLate = (slots: Slot[]): boolean => slots.some((slot) => timeOf(slot) >= '22:00');

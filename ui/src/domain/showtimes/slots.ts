@@ -4,7 +4,7 @@ import { cluster } from '$lib/api/clock';
 import { showtimesOf } from '$lib/api/every';
 import { visit } from '$lib/api/storage';
 import { ahead } from '$lib/i18n/format';
-import { say } from '$lib/i18n/words.svelte';
+import { t } from 'texts:base';
 import { grouped } from '$lib/components/group-by';
 import { isAtNight } from './evenings';
 import { buyable, isSoldOut, opensIn, stateOf, zone } from './sale';
@@ -29,7 +29,7 @@ export const sells = (slot: Slot, now: number): boolean => buyable(slot, now) &&
 export const hasRoom = (slot: Slot, people: number, now: number): boolean =>
   sells(slot, now) && (slot.places?.free ?? Infinity) >= people;
 export const leftIn = (slot: Slot, now: number): string =>
-  sells(slot, now) && slot.places?.free ? say('state.left', { n: slot.places.free }) : stateOf(slot, now).word;
+  sells(slot, now) && slot.places?.free ? t('state.left', { n: slot.places.free }) : stateOf(slot, now).word;
 
 /** When a day begins at the event's venue. Until a slot has told its time zone, the earliest that it can be. */
 function startOf(event: string, day: string): number {

@@ -1,6 +1,6 @@
 // A house that takes only bank transfers cannot be paid online in the last `days` before a date.
 import type { Schemas } from '$lib/api/client';
-import { say } from '$lib/i18n/words.svelte';
+import { t } from 'texts:base';
 import { buyable, costsMoney, isSoldOut, stateOf } from './sale';
 
 type Showtime = Schemas['Showtime'];
@@ -13,4 +13,4 @@ export const isBoxOfficeOnly = (showtime: Showtime, now: number, days: number): 
   isTooNear(showtime, now, days) && costsMoney(showtime) && buyable(showtime, now) && !isSoldOut(showtime);
 
 export const stateOnline = (showtime: Showtime, now: number, days: number): ReturnType<typeof stateOf> =>
-  isBoxOfficeOnly(showtime, now, days) ? { word: say('state.box_office'), kind: 'warn' } : stateOf(showtime, now);
+  isBoxOfficeOnly(showtime, now, days) ? { word: t('state.box_office'), kind: 'warn' } : stateOf(showtime, now);

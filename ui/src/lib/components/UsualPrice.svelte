@@ -1,11 +1,11 @@
 <!-- The usual price, beside a member's. -->
 <script lang="ts">
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
 
   let { price }: { price: string | undefined } = $props();
 </script>
 
-{#if price}<s><span class="vh">{say('price.usual')}</span> <span translate="no">{price}</span></s>{/if}
+{#if price}<s><span class="vh">{t('price.usual')}</span> <span translate="no">{price}</span></s>{/if}
 
 <style>
   s {

@@ -2,7 +2,6 @@
 <script lang="ts">
   import { client, given } from '$lib/api/client';
   import { isKnown } from '$lib/api/kept';
-  import { say } from '$lib/i18n/words.svelte';
   import { claimBasket } from '$shop/memberships/claim-benefits';
   import { forgetJoined } from '$domain/memberships/joined.svelte';
   import { keepMemberToken } from '$domain/memberships/proof';
@@ -12,7 +11,7 @@
   import SignInLinkForm from '$domain/account/SignInLinkForm.svelte';
   import { changeAddress } from './session';
   import { takeWayBack } from '$domain/account/return-path';
-  import { tell } from 'texts:sign-in';
+  import { t } from 'texts:sign-in';
 
   let { token }: { token: string } = $props();
   const work = new Work();
@@ -32,14 +31,14 @@
 
 <div class="stack">
   {#if work.problem?.status === 404}
-    <p class="note warn" role="alert">{tell('signin.expired')}</p>
-    {#if isKnown()}<p><a class="button main" href="/find">{say('nav.find')}</a></p>{/if}
+    <p class="note warn" role="alert">{t('signin.expired')}</p>
+    {#if isKnown()}<p><a class="button main" href="/find">{t('nav.find')}</a></p>{/if}
     <SignInLinkForm {showtime} next="/find" isMain={!isKnown()} />
   {:else}
-    <p class="say">{tell('signin.stay')}</p>
+    <p class="say">{t('signin.stay')}</p>
     {#if work.problem}<ProblemBox problem={work.problem} />{/if}
     <button class="button main" type="button" disabled={work.busy} onclick={() => work.do(follow)}>
-      {tell('signin.follow')}
+      {t('signin.follow')}
     </button>
   {/if}
 </div>

@@ -7,8 +7,7 @@
   import { type BasketItem, basketItems, extendHold, syncBasket } from './store.svelte';
   import { gainsTime, holdTimeMs, type TimedBasket } from '$domain/basket/hold-deadlines';
   import BasketTimer from './BasketTimer.svelte';
-  import { tell } from 'texts:basket';
-  import { word } from 'texts:elsewhere';
+  import { t } from 'texts:basket+elsewhere';
 
   /** The seating plan has the window to itself, and nothing may lie on it. */
   let { isAlone }: { isAlone: boolean } = $props();
@@ -60,13 +59,13 @@
 <div class="basket-bar no-print" class:alone={isAlone} class:timed={active.length}>
   {#if active.length}<BasketTimer {basket} isElsewhere />{/if}
   {#if stillLapsed.length}
-    <section class="band" aria-label={tell('basket.title')} tabindex="-1" bind:this={notice}>
+    <section class="band" aria-label={t('basket.title')} tabindex="-1" bind:this={notice}>
       <div class="wrap">
         <span role="alert">
-          {word('lapsed.elsewhere', { shows: stillLapsed.map(({ title }) => title).join(', ') })}
+          {t('lapsed.elsewhere', { shows: stillLapsed.map(({ title }) => title).join(', ') })}
         </span>
         <a href="/c/{stillLapsed[0]?.hold}?retry={stillLapsed.map(({ hold }) => hold)}">
-          {word('lapsed.elsewhere.go')}
+          {t('lapsed.elsewhere.go')}
         </a>
       </div>
     </section>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { now } from '$lib/api/now.svelte';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import Exact from '$lib/components/Exact.svelte';
   import { here } from '$lib/navigation/router.svelte';
   import { basketItems, refreshBasket, syncBasket, unpaidItems } from './store.svelte';
@@ -23,13 +23,13 @@
   });
 </script>
 
-{#if unpaid}<a href="/o/{unpaid.order}#{unpaid.token}"><strong>{say('nav.unpaid')}</strong></a>{/if}
+{#if unpaid}<a href="/o/{unpaid.order}#{unpaid.token}"><strong>{t('nav.unpaid')}</strong></a>{/if}
 {#if items.length}
   <a href="/basket" aria-current={isCurrent ? 'page' : undefined}>
     <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M3 10h18l-2 10H5zM8 10l3-6m5 6-3-6" /></svg>
-    <span class="name">{say('nav.basket')}</span>
+    <span class="name">{t('nav.basket')}</span>
     <span class="count" aria-hidden="true"><Exact text={String(count)} /></span>
-    <span class="vh">{say('places.n', { n: count })}</span>
+    <span class="vh">{t('places.n', { n: count })}</span>
   </a>
 {/if}
 

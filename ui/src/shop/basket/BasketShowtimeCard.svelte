@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { date, list, money, time } from '$lib/i18n/format';
-  import { say, sayIf } from '$lib/i18n/words.svelte';
+  import { sayIf } from '$lib/i18n/words.svelte';
   import { inLanguage } from '$lib/components/brand.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
@@ -16,7 +16,7 @@
   import type { BasketContents, Line } from './contents.svelte';
   import { type HeldTicket, priceOf, ticketsTotal } from '$domain/basket/tickets';
   import { typePrice } from './type-price';
-  import { tell } from 'texts:basket';
+  import { t } from 'texts:basket';
 
   let { line, contents }: { line: Line; contents: BasketContents } = $props();
   const id = $props.id();
@@ -93,7 +93,7 @@
         aria-describedby="{id}-removed"
         onclick={() => thenFocus(restore())}
       >
-        {tell('undo')}
+        {t('undo')}
       </button>
     {/if}
   </p>
@@ -104,7 +104,7 @@
   {:else if line.problem}
     <ProblemBox problem={line.problem} />
     {#if line.problem.code === 'queue-required'}<p>
-        <a class="button main" href="/q/{showtime.id}">{say('queue.join')}</a>
+        <a class="button main" href="/q/{showtime.id}">{t('queue.join')}</a>
       </p>
     {:else if !line.isActive && !season && line.problem.status === 409}<WaitlistLink {showtime} />{/if}
   {/if}
@@ -112,7 +112,7 @@
 
 <article bind:this={element} aria-label={title} data-hold={hold.id}>
   {#if line.isRemoved && !line.problem}
-    <div class="note">{@render undo(tell('removed.show', { title }), () => contents.holdAgain(line))}</div>
+    <div class="note">{@render undo(t('removed.show', { title }), () => contents.holdAgain(line))}</div>
   {:else}
     <div class="torn across">
       <div
@@ -154,7 +154,7 @@
                     <!-- The price comes first, so that a long name cannot push it out of sight. -->
                     <select
                       class="input"
-                      aria-label={tell('type.of', { seat: fullName(ticket) })}
+                      aria-label={t('type.of', { seat: fullName(ticket) })}
                       value={ticket.ticket_type}
                       onchange={(changed) => setType(changed.currentTarget, ticket.key)}
                     >
@@ -177,7 +177,7 @@
                   <button
                     class="round"
                     type="button"
-                    aria-label={tell('remove.ticket', { seat: fullName(ticket) })}
+                    aria-label={t('remove.ticket', { seat: fullName(ticket) })}
                     onclick={() => askOrRemove(ticket)}
                   >
                     <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M6 6l12 12M18 6 6 18" /></svg>
@@ -188,41 +188,39 @@
               {/each}
             </ul>{/if}
           {#if line.removedTicket}
-            {@render undo(tell('removed.ticket', { seat: withNotes(line.removedTicket) }), () =>
+            {@render undo(t('removed.ticket', { seat: withNotes(line.removedTicket) }), () =>
               contents.restoreTicket(line),
             )}
           {/if}
           {#if line.lostExtras.length}
-            <p class="note warn small" role="alert">{tell('extras.lost', { names: list(line.lostExtras) })}</p>
+            <p class="note warn small" role="alert">{t('extras.lost', { names: list(line.lostExtras) })}</p>
           {/if}
-          {#if hold.together === false && hold.places.length > 1}<p class="small">{tell('seats.apart')}</p>{/if}
-          {#if hold.voucher}<p class="small">{tell('promo.included', { code: hold.voucher })}</p>{/if}
+          {#if hold.together === false && hold.places.length > 1}<p class="small">{t('seats.apart')}</p>{/if}
+          {#if hold.voucher}<p class="small">{t('promo.included', { code: hold.voucher })}</p>{/if}
           {#if orderFees > 0}<p class="small dim">
-              <Filled text={tell('fees.order')} sum={money({ ...hold.total, amount: orderFees })} />
+              <Filled text={t('fees.order')} sum={money({ ...hold.total, amount: orderFees })} />
             </p>{/if}
           {@render refusal()}
           <div class="row">
             <a class="button quiet small" href={choosingLink}>
-              {renewal ? say('back.renewal') : tell(hold.places.length ? 'basket.change.seats' : 'change.tickets')}
+              {renewal ? t('back.renewal') : t(hold.places.length ? 'basket.change.seats' : 'change.tickets')}
             </a>
             <button
               class="button quiet small"
               type="button"
-              aria-label={tell('remove.show', { title })}
+              aria-label={t('remove.show', { title })}
               onclick={() => askOrRemove()}
             >
-              {tell('remove.all')}
+              {t('remove.all')}
             </button>
           </div>
         {:else}
           <div role="alert" tabindex="-1" data-why>
             <h3>
-              {tell(
-                renewal ? 'lapsed.renewal' : hold.state === 'expired' ? 'lapsed.expired' : `lapsed.released${kind}`,
-              )}
+              {t(renewal ? 'lapsed.renewal' : hold.state === 'expired' ? 'lapsed.expired' : `lapsed.released${kind}`)}
             </h3>
             <p class="small">
-              {tell(
+              {t(
                 renewal
                   ? 'lapsed.renewal.more'
                   : hold.state === 'expired'
@@ -234,21 +232,21 @@
           {@render refusal()}
           <div class="row ways-back">
             <button class="button main small" type="button" onclick={() => thenFocus(contents.holdAgain(line))}>
-              {tell(renewal ? 'lapsed.renewal.again' : `lapsed.same${kind}`)}
+              {t(renewal ? 'lapsed.renewal.again' : `lapsed.same${kind}`)}
             </button>
             {#if hold.places.length && !renewal}
               <button class="button small" type="button" onclick={() => thenFocus(contents.holdAgain(line, true))}>
-                {tell('lapsed.similar')}
+                {t('lapsed.similar')}
               </button>
             {/if}
-            <a class="button quiet small" href={choosingLink}>{say(renewal ? 'back.renewal' : 'choose.again')}</a>
+            <a class="button quiet small" href={choosingLink}>{t(renewal ? 'back.renewal' : 'choose.again')}</a>
             <button
               class="button quiet small"
               type="button"
-              aria-label={tell('remove.show', { title })}
+              aria-label={t('remove.show', { title })}
               onclick={() => contents.dismiss(line)}
             >
-              {tell('remove.all')}
+              {t('remove.all')}
             </button>
           </div>
         {/if}
@@ -260,10 +258,10 @@
   {#await import('$shop/waitlist/Ask.svelte') then { default: Ask }}
     {#if asking}
       <Ask
-        title={asking.ticket ? tell('offered.remove', { seat: fullName(asking.ticket) }) : tell('offered.remove.all')}
-        more={tell('offered.more')}
-        does={say('remove')}
-        not={tell('offered.keep')}
+        title={asking.ticket ? t('offered.remove', { seat: fullName(asking.ticket) }) : t('offered.remove.all')}
+        more={t('offered.more')}
+        does={t('remove')}
+        not={t('offered.keep')}
         onyes={() => remove(asking?.ticket)}
         onno={() => (asking = undefined)}
       />

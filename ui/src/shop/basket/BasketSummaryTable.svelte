@@ -2,7 +2,6 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { dayShort, feeName, list, money, time } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import { lineName } from '$domain/order-lines/lines';
   import { inLanguage } from '$lib/components/brand.svelte';
   import Exact from '$lib/components/Exact.svelte';
@@ -11,7 +10,7 @@
   import { adjustments, repeatedCodes } from '$domain/basket/adjustments';
   import type { SummaryRow } from './quote.svelte';
   import { ticketsTotal } from '$domain/basket/tickets';
-  import { tell } from 'texts:basket';
+  import { t } from 'texts:basket';
 
   type Props = {
     rows: SummaryRow[];
@@ -32,7 +31,7 @@
   /** The date that an extra is for, unless there is only one. */
   function dateOf({ showtime }: Schemas['OrderLine']): string {
     const date = rows.flatMap(({ season }) => season?.evenings ?? []).find((one) => one.showtime === showtime);
-    if (date?.postponed) return say('state.postponed');
+    if (date?.postponed) return t('state.postponed');
     if (date) return `${dayShort(date.starts_at, date.zone)}, ${time(date.starts_at, date.zone)}`;
     return (rows.length > 1 && rows.find(({ hold }) => hold.showtime === showtime)?.when) || '';
   }
@@ -47,32 +46,32 @@
 {/snippet}
 
 <table class="receipt">
-  <caption class="vh">{say('receipt')}</caption>
+  <caption class="vh">{t('receipt')}</caption>
   <tbody>
     {#each rows as { text, when, hold } (hold.id)}{@render row(text, ticketsTotal(hold), '', when)}{/each}
     {#if codes}
-      {@const text = tell('promo.once', { code: list(repeatedCodes(rows)) })}
+      {@const text = t('promo.once', { code: list(repeatedCodes(rows)) })}
       {@render row(text, { ...receipt.total, amount: codes })}
     {/if}
     {#if discount?.amount}{@render row(reductionName({ reason: 'voucher', code: promo }), {
         ...discount,
         amount: -discount.amount,
       })}{/if}
-    {#if fees}{@render row(tell('fees.waived'), { ...receipt.total, amount: fees })}{/if}
+    {#if fees}{@render row(t('fees.waived'), { ...receipt.total, amount: fees })}{/if}
     {#each lines as line (line.line)}{@render row(lineName(line), line.total, '', dateOf(line))}{/each}
     <tr class="all">
-      <th scope="row">{tell('total.all')}</th><td data-total><Exact text={money(receipt.total)} /></td>
+      <th scope="row">{t('total.all')}</th><td data-total><Exact text={money(receipt.total)} /></td>
     </tr>
     {#each includedReductions({ reductions, fees_waived: receipt.fees_waived }) as { name, amount }, n (n)}
       <tr class="small dim"><th scope="row">{name}</th><td><Exact text={amount} /></td></tr>
     {/each}
     {#each receipt.fees as { name, amount }, n (n)}{@render row(
-        say('including', { name: feeName(inLanguage(name)) }),
+        t('including', { name: feeName(inLanguage(name)) }),
         amount,
         'dim',
       )}{/each}
     {#each receipt.taxes as tax, n (n)}{@render row(
-        say('including', { name: taxName(tax, lines.length > 0) }),
+        t('including', { name: taxName(tax, lines.length > 0) }),
         tax.amount,
         'dim',
       )}{/each}

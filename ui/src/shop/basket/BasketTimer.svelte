@@ -12,7 +12,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { READ_AHEAD_MS, type TimedBasket, type TimedHold, warningMs } from '$domain/basket/hold-deadlines';
-  import { tell } from 'texts:basket';
+  import { t } from 'texts:basket';
 
   /** `isElsewhere` is for pages other than the basket's own. `warning` replaces the warning's text and buttons. */
   type Props = {
@@ -60,7 +60,7 @@
     if (announced && first?.expiresAt !== announcedFor) [announced, announcement] = [0, ''];
     announcedFor = first?.expiresAt;
     const mark = ANNOUNCED_S.find((at) => seconds <= at && seconds > at - 10);
-    if (mark && mark !== announced) [announced, announcement] = [mark, tell('timer.left', { time: lasting(mark) })];
+    if (mark && mark !== announced) [announced, announcement] = [mark, t('timer.left', { time: lasting(mark) })];
     // Another tab may have got more time.
     if (ms > warnsAt) close();
     if (first && ms && ms <= warnsAt + READ_AHEAD_MS && mayWarn) prepareWarning(deadline(first), ms <= warnsAt);
@@ -111,20 +111,20 @@
       return warn();
     }
     close();
-    announcement = tell(`timer.extended${kind}`, { time: minutes(left) });
+    announcement = t(`timer.extended${kind}`, { time: minutes(left) });
   }
 </script>
 
-<section aria-label={label ?? tell('timer')}>
+<section aria-label={label ?? t('timer')}>
   <div class="bar" tabindex="-1" bind:this={bar}>
     <div class="wrap">
       <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
         <circle cx="12" cy="12" r="9" /><path d="M12 7v5l3 2" />
       </svg>
-      {label ?? tell(isElsewhere ? 'timer.held.basket' : 'timer.held')}
+      {label ?? t(isElsewhere ? 'timer.held.basket' : 'timer.held')}
       <span class="timer" role="timer"><Exact text={minutes(left)} /></span>
       {#if canExtend && left <= warnsAt}<button class="button quiet small" type="button" onclick={extend}>
-          {tell('timer.more')}
+          {t('timer.more')}
         </button>{/if}
     </div>
   </div>
@@ -133,18 +133,18 @@
 </section>
 <dialog class="sheet" bind:this={dialog} aria-labelledby="{id}-title" aria-describedby={id}>
   <h2 id="{id}-title" tabindex="-1" bind:this={title}>
-    <Filled text={tell(canExtend ? 'timer.warn' : 'timer.left')} time={minutes(left)} />
+    <Filled text={t(canExtend ? 'timer.warn' : 'timer.left')} time={minutes(left)} />
   </h2>
   {#if warning}{@render warning(id, close)}{:else}
     <p {id} aria-live="assertive">
       {#if titles.length}<strong>{titles.join(', ')}</strong><br />{/if}
-      {refusal ? told(refusal) : tell(canExtend ? `timer.warn.more${kind}` : `timer.last${kind}`)}
+      {refusal ? told(refusal) : t(canExtend ? `timer.warn.more${kind}` : `timer.last${kind}`)}
     </p>
     <div class="row">
       <button class="button main" type="button" onclick={canExtend ? extend : close}>
-        {tell(canExtend ? `timer.warn.keep${kind}` : 'timer.last.close')}
+        {t(canExtend ? `timer.warn.keep${kind}` : 'timer.last.close')}
       </button>
-      {#if isElsewhere}<a class="button" href="/c/{first?.id}">{tell('timer.last.basket')}</a>{/if}
+      {#if isElsewhere}<a class="button" href="/c/{first?.id}">{t('timer.last.basket')}</a>{/if}
     </div>
   {/if}
 </dialog>

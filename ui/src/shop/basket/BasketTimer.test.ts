@@ -14,7 +14,7 @@ test('screen readers are not left with the time of a hold that has ended', async
       return [...deadlines].map((ms) => ({ expiresAt: new Date(ms).toISOString(), holdTimeMs: 30_000 }));
     },
   } as unknown as TimedBasket;
-  const timer = mount(Timer, { target: document.body, props: { basket } });
+  const timer = mount(BasketTimer, { target: document.body, props: { basket } });
   const said = () => (flushSync(), document.querySelector('[data-said]')?.textContent);
   expect(said()).toBe('30 seconds left');
   deadlines.delete(30_000);
@@ -29,7 +29,7 @@ test('more time is not offered again once the hold has lasted as long as it may'
     timed: [{ expiresAt: new Date(60_000).toISOString(), holdTimeMs: 300_000, canExtend: true, hasSeats: true }],
     extend: () => Promise.resolve({ code: 'conflict', status: 409, reason: 'no-extension-left' }),
   } as unknown as TimedBasket;
-  const timer = mount(Timer, { target: document.body, props: { basket, mayWarn: false } });
+  const timer = mount(BasketTimer, { target: document.body, props: { basket, mayWarn: false } });
   const buttons = () => (flushSync(), [...document.querySelectorAll('button')]);
   const labels = () => buttons().map(({ textContent }) => textContent.trim());
   expect(labels()).toEqual(['Get more time', 'Yes, hold my seats']);

@@ -2,12 +2,11 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import { meta } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
   import { missing } from '$domain/orders/questions';
   import Questions from '$domain/orders/Questions.svelte';
   import type { Details } from './buyer-details.svelte';
   import type { EventFields } from './questions';
-  import { tell } from 'texts:basket';
+  import { t } from 'texts:basket';
 
   type Props = { details: Details; questions: EventFields[]; namesEvents: boolean; onsubmit: () => void };
   let { details = $bindable(), questions, namesEvents, onsubmit }: Props = $props();
@@ -26,13 +25,13 @@
 
   function mistakes(): Record<string, string> {
     const found: Record<string, string> = {};
-    if (!/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(details.buyer.email.trim())) found.email = say('form.email.wrong');
-    if (!details.buyer.name.trim()) found.name = say('form.name.missing');
+    if (!/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(details.buyer.email.trim())) found.email = t('form.email.wrong');
+    if (!details.buyer.name.trim()) found.name = t('form.name.missing');
     for (const { key, question } of missing(
       questions.flatMap(({ fields }) => fields),
       details.answers,
     ))
-      found[key] = say('answer.needed', { question: question.text });
+      found[key] = t('answer.needed', { question: question.text });
     return found;
   }
 
@@ -70,14 +69,14 @@
   id="order"
   class="stack"
   novalidate
-  aria-label={tell('details')}
+  aria-label={t('details')}
   oninput={recheck}
   onchange={(changed) => changed.target instanceof HTMLSelectElement && recheck(changed)}
   onsubmit={submit}
 >
   {#if Object.keys(wrong).length}
     <div class="note bad" tabindex="-1" bind:this={summary} role="alert">
-      <h2>{tell('details.wrong')}</h2>
+      <h2>{t('details.wrong')}</h2>
       <ul>
         {#each Object.entries(wrong) as [id, text] (id)}<li>
             <a href="#{id}" onclick={(clicked) => focusField(id, clicked)}>{text}</a>
@@ -87,12 +86,12 @@
   {/if}
   {#if isEditing}
     <div class="field email">
-      <label for="email">{say('form.email')}</label>
+      <label for="email">{t('form.email')}</label>
       <!-- It is shown below the field but comes before it, so that Tab leads on to the name. -->
       <div class="suggestion" aria-live="polite">
         {#if suggestion}
           <button class="button quiet small" type="button" onclick={() => (details.buyer.email = suggestion)}>
-            {tell('details.meant', { email: suggestion })}
+            {t('details.meant', { email: suggestion })}
           </button>
         {/if}
       </div>
@@ -106,18 +105,18 @@
       />
       <span id="email-about">
         {#if wrong.email}<span class="wrong">{wrong.email}</span>{/if}
-        <span class="hint">{tell('details.email.hint')}</span>
+        <span class="hint">{t('details.email.hint')}</span>
       </span>
     </div>
     <div class="field">
-      <label for="name">{say('form.name')}</label>
+      <label for="name">{t('form.name')}</label>
       <input {...described('name')} bind:value={details.buyer.name} autocomplete="name" maxlength="200" required />
       <span id="name-about">
         {#if wrong.name}<span class="wrong">{wrong.name}</span>{/if}
       </span>
     </div>
     <div class="field">
-      <label for="phone">{say('form.phone')} <span class="dim">({say('optional')})</span></label>
+      <label for="phone">{t('form.phone')} <span class="dim">({t('optional')})</span></label>
       <input
         id="phone"
         type="tel"
@@ -133,7 +132,7 @@
       <strong>{details.buyer.name}</strong><br />{details.buyer.email}
       {#if details.buyer.phone}<br />{details.buyer.phone}{/if}<br />
       <button class="button quiet small" type="button" onclick={(clicked) => focusField('email', clicked)}>
-        {tell('details.change')}
+        {t('details.change')}
       </button>
     </p>
   {/if}
@@ -146,11 +145,11 @@
   {#if isEditing}
     <label class="check small">
       <input type="checkbox" bind:checked={details.choices.remember} />
-      {tell('details.remember')}
+      {t('details.remember')}
     </label>
   {/if}
   {#each questions as { event, title, fields } (event)}
-    <h2>{namesEvents ? tell('answers.for', { title }) : say('answers')}</h2>
+    <h2>{namesEvents ? t('answers.for', { title }) : t('answers')}</h2>
     <Questions {fields} bind:answers={details.answers} {wrong} />
   {/each}
 </form>

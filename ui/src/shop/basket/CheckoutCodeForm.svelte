@@ -8,7 +8,7 @@
   import { codeIn } from '$shop/payments/codes';
   import type { BasketContents, Line } from './contents.svelte';
   import type { Quote } from './quote.svelte';
-  import { tell } from 'texts:basket';
+  import { t } from 'texts:basket';
 
   type Props = {
     quote: Quote;
@@ -32,18 +32,18 @@
 
   /** Applies a code, or says why it cannot be used. */
   async function whyNot(code: string): Promise<string> {
-    if (!code) return tell('promo.missing');
+    if (!code) return t('promo.missing');
     const holder = lines.find(({ hold }) => codeIn(hold.voucher ?? '') === code);
-    if (holder) return tell('promo.already', { title: holder.show.event.title });
+    if (holder) return t('promo.already', { title: holder.show.event.title });
     const refusal = await quote.use({ promo: code });
     if (!refusal) return '';
     const gift = await redeemGift(code);
     if (gift?.isAdded) said = gift.text;
     if (gift) return gift.isAdded ? '' : gift.text;
-    if (refusal.reason?.startsWith('companion-')) return tell('promo.companion');
+    if (refusal.reason?.startsWith('companion-')) return t('promo.companion');
     // A code with characters that no promo code has is refused as malformed.
     if (refusal.code !== 'voucher-invalid' && refusal.status !== 400) return told(refusal);
-    return tell(lines.every(({ hold }) => hold.voucher) ? 'promo.second' : 'promo.unknown');
+    return t(lines.every(({ hold }) => hold.voucher) ? 'promo.second' : 'promo.unknown');
   }
 
   async function apply(): Promise<void> {
@@ -75,7 +75,7 @@
       if (!line.problem) continue;
       // The places are the same, so they are only refused if the code had unlocked them.
       const isNeeded = [409, 422].includes(line.problem.status) && line.problem.code !== 'not-on-sale';
-      error = isNeeded ? tell('promo.needed', { code, title: line.show.event.title }) : told(line.problem);
+      error = isNeeded ? t('promo.needed', { code, title: line.show.event.title }) : told(line.problem);
       line.problem = undefined;
     }
     field?.focus();
@@ -111,25 +111,25 @@
       aria-invalid={!!error}
       aria-describedby="promo-answer"
     />
-    <button class="button">{tell('promo.apply')}</button>
+    <button class="button">{t('promo.apply')}</button>
   </div>
   <div id="promo-answer" role="status">
     {#if error}<span class="wrong">{error}</span>{/if}
     {#if said}<span class="hint saved">{said}</span>{/if}
-    {#if isRefused}<span class="hint">{tell('promo.without')}</span>{/if}
+    {#if isRefused}<span class="hint">{t('promo.without')}</span>{/if}
     {#if quote.dropped.length}<span class="wrong">
-        {tell('promo.dropped', { code: quote.dropped.join(', ') })}
+        {t('promo.dropped', { code: quote.dropped.join(', ') })}
       </span>{/if}
     {#if quote.promo && saving}<span class="hint saved">
-        <Filled text={tell(saving.amount ? 'promo.applied' : 'promo.no_gain')} code={quote.promo} sum={money(saving)} />
+        <Filled text={t(saving.amount ? 'promo.applied' : 'promo.no_gain')} code={quote.promo} sum={money(saving)} />
       </span>{/if}
   </div>
   {#if quote.promo}<button class="button quiet small" type="button" onclick={remove}>
-      {tell('promo.remove')}
+      {t('promo.remove')}
     </button>{/if}
   {#each heldCodes as code (code)}
     <button class="button quiet small" type="button" onclick={() => removeHeld(code)}>
-      {tell('promo.remove.named', { code })}
+      {t('promo.remove.named', { code })}
     </button>
   {/each}
 </form>

@@ -7,7 +7,7 @@
   import { Once } from '$lib/api/idempotency';
   import { type Problem, problemOf, told } from '$lib/api/problem';
   import { money } from '$lib/i18n/format';
-  import { language, say, sayIf } from '$lib/i18n/words.svelte';
+  import { language, sayIf } from '$lib/i18n/words.svelte';
   import type { Shortfall } from '$shop/order-lines/buying/shortfall';
   import { WhoIsMeant } from '$shop/memberships/person-choice.svelte';
   import { brand } from '$lib/components/brand.svelte';
@@ -29,7 +29,7 @@
   import { markOrdered } from './store.svelte';
   import BasketSummaryTable from './BasketSummaryTable.svelte';
   import { isEmpty } from './wanted-lines.svelte';
-  import { tell } from 'texts:basket';
+  import { t } from 'texts:basket';
 
   type Props = {
     contents: BasketContents;
@@ -87,16 +87,16 @@
   );
   const byCard = $derived(!!method && method === provider.name);
   const label = $derived.by(() => {
-    if (isOrdering) return say('paying');
-    if (byCard) return say('pay');
+    if (isOrdering) return t('paying');
+    if (byCard) return t('pay');
     if (paying && (method === 'transfer' || quote.gifts.length))
       return paying.tell(method !== 'free' ? 'pay.transfer' : quote.usesOnlyCredit ? 'pay.credit' : 'pay.gift');
-    return tell('order.free');
+    return t('order.free');
   });
   /** A consent has to name whom it is given to. */
   const consentWording = $derived(
     options?.asks_for_consent && brand()?.id === organization
-      ? tell('details.marketing', { name: brand()?.name ?? '' })
+      ? t('details.marketing', { name: brand()?.name ?? '' })
       : undefined,
   );
   const questions = $derived(questionsOf(lines));
@@ -129,7 +129,7 @@
   });
   $effect(() => {
     if (!isSettled || !due || due.amount === lastDue) return;
-    if (lastDue !== undefined) newTotal = tell('total.now', { sum: money(due) });
+    if (lastDue !== undefined) newTotal = t('total.now', { sum: money(due) });
     lastDue = due.amount;
   });
   onMount(() => {
@@ -228,7 +228,7 @@
     const field = fields.find(
       (one) => one.event === id && one.question.id === question && one.ticket === (ticket ?? undefined),
     );
-    if (field) await form?.showErrors({ [field.key]: say('answer.needed', { question: field.question.text }) });
+    if (field) await form?.showErrors({ [field.key]: t('answer.needed', { question: field.question.text }) });
     return !!field;
   }
 
@@ -245,7 +245,7 @@
 </script>
 
 <div class="checkout">
-  <h2 bind:this={heading} id="checkout" tabindex="-1">{tell('checkout.title')}</h2>
+  <h2 bind:this={heading} id="checkout" tabindex="-1">{t('checkout.title')}</h2>
   {#if !contents.isUnpayable}
     <BuyerForm bind:this={form} bind:details {questions} namesEvents={lines.length > 1} onsubmit={order} />
   {/if}
@@ -269,7 +269,7 @@
         {quote}
         {contents}
         {lines}
-        label={gifts?.tell(takesPromo ? 'redeem.any' : 'gift.code') ?? say('voucher')}
+        label={gifts?.tell(takesPromo ? 'redeem.any' : 'gift.code') ?? t('voucher')}
         redeemGift={(code) => gifts?.redeem(quote, organization, code)}
       />
     {/if}
@@ -315,7 +315,7 @@
       {:catch}<ProblemBox problem={who.question} />{/await}
     {/if}
     {#if provider.test && byCard}<div class="note warn" data-test-mode>
-        <p><strong>{say('pay.test')}</strong></p>
+        <p><strong>{t('pay.test')}</strong></p>
       </div>{/if}
     {#if method && receipt && due}
       {#each lines as { hold, season } (hold.id)}{#if season}<season.Terms {hold} offer={season.offer} />{/if}{/each}
@@ -342,7 +342,7 @@
         </button>
       </SaleTerms>
       {#if due.amount}<p class="small dim">
-          {byCard ? tell('order.card.more') : paying?.tell('pay.transfer.more')}
+          {byCard ? t('order.card.more') : paying?.tell('pay.transfer.more')}
         </p>{/if}
     {:else if paying && quote.gifts.length && options && !options.transfer}
       <p class="note warn">{paying.tell('pay.rest.none')}</p>
@@ -352,9 +352,9 @@
   {#if isBelowScreen && receipt && method}
     <div class="summary-bar">
       <div class="small">
-        {say('places.n', { n: count })}<strong class="timer"><Exact text={money(receipt.total)} /></strong>
+        {t('places.n', { n: count })}<strong class="timer"><Exact text={money(receipt.total)} /></strong>
       </div>
-      <a class="button main" href="#checkout" onclick={jumpToCheckout}>{tell('checkout.go')}</a>
+      <a class="button main" href="#checkout" onclick={jumpToCheckout}>{t('checkout.go')}</a>
     </div>
   {/if}
 </div>

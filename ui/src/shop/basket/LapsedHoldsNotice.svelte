@@ -11,7 +11,7 @@
 </script>
 
 <script lang="ts">
-  import { tell } from 'texts:basket';
+  import { t } from 'texts:basket';
 
   let { lines }: { lines: Line[] } = $props();
 </script>
@@ -19,9 +19,9 @@
 {#if lines.length}
   <div class="note warn small" data-lapsed>
     <span>
-      {tell('lapsed.notice', { shows: lines.map(({ title, when }) => `${title}, ${when}`).join('; ') })}
+      {t('lapsed.notice', { shows: lines.map(({ title, when }) => `${title}, ${when}`).join('; ') })}
     </span>
-    <button class="button quiet small" type="button" onclick={() => showWhy(lines[0])}>{tell('lapsed.show')}</button>
+    <button class="button quiet small" type="button" onclick={() => showWhy(lines[0])}>{t('lapsed.show')}</button>
   </div>
 {/if}
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { list } from '$lib/i18n/format';
   import type { Line } from './contents.svelte';
-  import { tell } from 'texts:elsewhere';
+  import { t } from 'texts:elsewhere';
 
   type Props = { lines: Line[]; onshow: (seller: string) => void; onretry: (line: Line) => void };
   let { lines, onshow, onretry }: Props = $props();
@@ -14,14 +14,14 @@
 
 {#each lines.filter((line) => line.hasLapsed) as line (line)}
   <div class="note warn" data-hold={line.hold.id}>
-    <p role="alert" tabindex="-1" data-why>{tell('lapsed.elsewhere', { shows: line.title })}</p>
-    <button class="button small" type="button" onclick={() => onretry(line)}>{tell('lapsed.elsewhere.go')}</button>
+    <p role="alert" tabindex="-1" data-why>{t('lapsed.elsewhere', { shows: line.title })}</p>
+    <button class="button small" type="button" onclick={() => onretry(line)}>{t('lapsed.elsewhere.go')}</button>
   </div>
 {/each}
 {#each sellers as seller (seller)}
   <div class="note">
-    <p>{tell('basket.separate', { titles: titles(seller) })}</p>
-    <button class="button small" type="button" onclick={() => onshow(seller)}>{tell('basket.separate.show')}</button>
+    <p>{t('basket.separate', { titles: titles(seller) })}</p>
+    <button class="button small" type="button" onclick={() => onshow(seller)}>{t('basket.separate.show')}</button>
   </div>
 {/each}
 

@@ -6,10 +6,9 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { follow } from '$lib/api/follow';
   import { type Problem, problemOf } from '$lib/api/problem';
-  import { say } from '$lib/i18n/words.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import Title from '$lib/components/Title.svelte';
-  import { tell } from 'texts:outcome';
+  import { t } from 'texts:outcome';
 
   let { token, buying }: { token: string; buying: 'tickets' | 'gift' | 'lines' } = $props();
   const [ASK_FIRST_MS, ASK_LAST_MS] = [700, 8_000];
@@ -42,22 +41,22 @@
 </script>
 
 {#if outcome}
-  <Title text={tell(`outcome.${outcome}`)} />
+  <Title text={t(`outcome.${outcome}`)} />
   <div class="stack">
     <div aria-live="polite">
-      <h1 data-outcome={outcome}>{tell(`outcome.${outcome}`)}</h1>
+      <h1 data-outcome={outcome}>{t(`outcome.${outcome}`)}</h1>
       <p class="say">
-        {#if outcome !== 'paid'}{tell(`outcome.${outcome}.more`)}
-        {:else if status?.email}{tell(`outcome.paid.${buying}`, { email: status.email })}{/if}
+        {#if outcome !== 'paid'}{t(`outcome.${outcome}.more`)}
+        {:else if status?.email}{t(`outcome.paid.${buying}`, { email: status.email })}{/if}
       </p>
     </div>
     {#if buying === 'tickets' && (outcome === 'paid' || outcome === 'unknown')}
-      <SignInLinkForm lead={tell('outcome.link')} next="/find" isMain />
+      <SignInLinkForm lead={t('outcome.link')} next="/find" isMain />
     {/if}
-    <p><a class="button quiet" href="/">{say('back.programme')}</a></p>
+    <p><a class="button quiet" href="/">{t('back.programme')}</a></p>
   </div>
 {:else if problem}
-  <h1>{tell('outcome.unreachable')}</h1>
+  <h1>{t('outcome.unreachable')}</h1>
   <ProblemBox {problem} retry={load} />
 {:else}
   <div class="skeleton" aria-hidden="true"><div></div></div>

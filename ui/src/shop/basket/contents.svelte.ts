@@ -176,7 +176,9 @@ export class BasketContents {
     const subscription = hold.package?.id;
     const [show, seasonOf] = await Promise.all([
       readShow(hold.showtime),
-      subscription ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) => loadHeld(subscription)) : undefined,
+      subscription
+        ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) => loadHeld(subscription))
+        : undefined,
     ]);
     const described = { ...item, ...describe(show, seasonOf?.(hold)) };
     saveItem(described, hold);

@@ -20,7 +20,9 @@ async function releasedLine(hold: Hold): Promise<Line> {
   const subscription = hold.package?.id;
   const [show, seasonOf] = await Promise.all([
     readShow(hold.showtime),
-    subscription ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) => loadHeld(subscription)) : undefined,
+    subscription
+      ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) => loadHeld(subscription))
+      : undefined,
   ]);
   const item = { ...describe(show, seasonOf?.(hold)), hold: hold.id, token: '', renewal: ofHold(hold.id)?.renewal };
   return new Line(item, hold, show, seasonOf);

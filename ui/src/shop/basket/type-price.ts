@@ -1,7 +1,7 @@
 // The price beside each ticket type that a held ticket can be changed to.
 import type { Schemas } from '$lib/api/client';
 import { money } from '$lib/i18n/format';
-import { say } from '$lib/i18n/words.svelte';
+import { t } from 'texts:base';
 import { priceOf, ticketsOf } from '$domain/basket/tickets';
 
 const isReduced = (ticket: Schemas['PricedTicket']) =>
@@ -16,5 +16,5 @@ export function typePrice(
 ): string {
   if (type.id === ticket.ticket_type) return money(priceOf(ticket), true);
   const price = money(type.price, true);
-  return type.price.amount && (hold.voucher || ticketsOf(hold).some(isReduced)) ? say('price.most', { price }) : price;
+  return type.price.amount && (hold.voucher || ticketsOf(hold).some(isReduced)) ? t('price.most', { price }) : price;
 }

@@ -2,10 +2,9 @@
 <script lang="ts">
   import { campaign } from '$lib/api/campaign';
   import { client, given, type Schemas } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
   import DonationFields from '$shop/order-lines/buying/DonationFields.svelte';
   import PayerForm, { type Placing } from '$shop/order-lines/buying/PayerForm.svelte';
-  import { tell } from 'texts:buying';
+  import { t } from 'texts:buying';
   import { brand, houseName, ofHouse } from '$lib/components/brand.svelte';
 
   type Props = { organization: string; funds: Schemas['Fund'][]; options: Schemas['PaymentOptions'] };
@@ -21,7 +20,7 @@
     return isMissing ? '[data-fund] :is(button, input)' : undefined;
   }
   const labelFor = (method: string) =>
-    total.amount ? tell(method === 'transfer' ? 'donate.transfer' : 'donate.pay') : say('nav.donate');
+    total.amount ? t(method === 'transfer' ? 'donate.transfer' : 'donate.pay') : t('nav.donate');
   const place = ({ headers, ...body }: Placing) =>
     given(client.POST('/api/v1/donation-orders', { headers, body: { ...body, ...campaign, donations } }));
 </script>
@@ -32,7 +31,7 @@
   wanted={donations}
   {total}
   transfer={options.transfer}
-  texts={{ emailHint: tell('donate.email.hint'), name: tell('donate.name'), none: tell('donate.none') }}
+  texts={{ emailHint: t('donate.email.hint'), name: t('donate.name'), none: t('donate.none') }}
   needsCorrection={() => !!amounts?.finish()}
   {findMissing}
   {labelFor}
@@ -45,12 +44,12 @@
     {donations}
     onchange={(changed) => ([donations, isMissing] = [changed, false])}
   />
-  {#if isMissing}<p class="note bad" role="alert">{tell('donate.amount.missing')}</p>{/if}
+  {#if isMissing}<p class="note bad" role="alert">{t('donate.amount.missing')}</p>{/if}
   {#snippet terms(button)}
     {@render button()}
     <p class="small dim">
-      {tell('donate.to', { house: brand()?.seller?.name ?? houseName() })}
-      <a href="/privacy{ofHouse()}" target="_blank">{say('nav.privacy')}</a>
+      {t('donate.to', { house: brand()?.seller?.name ?? houseName() })}
+      <a href="/privacy{ofHouse()}" target="_blank">{t('nav.privacy')}</a>
     </p>
   {/snippet}
 </PayerForm>

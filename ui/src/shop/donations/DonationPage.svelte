@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
   import TicketlessPurchaseLayout from '$shop/order-lines/buying/TicketlessPurchaseLayout.svelte';
-  import { tell } from 'texts:buying';
+  import { t } from 'texts:buying';
   import { readFunds } from '$shop/order-lines/offers.svelte';
   import { houseName } from '$lib/components/brand.svelte';
   import DonationForm from './DonationForm.svelte';
@@ -20,9 +20,9 @@
   }
 </script>
 
-<TicketlessPurchaseLayout offering="takes_donations" title={tell('donate.title')} none={tell('donate.none')} {read}>
+<TicketlessPurchaseLayout offering="takes_donations" title={t('donate.title')} none={t('donate.none')} {read}>
   {#snippet children(organization)}
-    <p class="say">{tell('donate.lead', { house: houseName() })}</p>
+    <p class="say">{t('donate.lead', { house: houseName() })}</p>
     {#if options}<DonationForm {organization} {funds} {options} />{/if}
   {/snippet}
 </TicketlessPurchaseLayout>

@@ -9,7 +9,7 @@
   import { dayOf } from '$domain/showtimes/slots';
   import { isBoxOfficeOnly, stateOnline } from '$domain/showtimes/transfer-cut-off';
   import { nextDate } from './next-showtime';
-  import { say } from 'texts:event';
+  import { t } from 'texts:event';
 
   type Props = { coming: Schemas['Showtime'][]; wantedDay?: string; cutOffDays: number };
   const { coming, wantedDay, cutOffDays }: Props = $props();
@@ -20,11 +20,11 @@
     if (isBoxOfficeOnly(showtime, now(), cutOffDays)) return undefined;
     const isOpen = buyable(showtime, now());
     if (isOpen && isSoldOut(showtime)) {
-      return showtime.waitlist.open ? { href: `/w/${showtime.id}`, text: say('waitlist') } : undefined;
+      return showtime.waitlist.open ? { href: `/w/${showtime.id}`, text: t('waitlist') } : undefined;
     }
     const opensLater = showtime.state === 'on_sale' && opensIn(showtime, now()) > 0;
-    if (showtime.queue && (isOpen || opensLater)) return { href: `/q/${showtime.id}`, text: say('queue.join') };
-    return isOpen ? { href: `/s/${showtime.id}`, text: say('next.book') } : undefined;
+    if (showtime.queue && (isOpen || opensLater)) return { href: `/q/${showtime.id}`, text: t('queue.join') };
+    return isOpen ? { href: `/s/${showtime.id}`, text: t('next.book') } : undefined;
   }
 
   /** Leaves no entry in the history, so Back still leads to the programme. */
@@ -43,10 +43,10 @@
   {@const label = sells && next !== coming[0] ? 'next.available' : 'next.date'}
   <div class="next-date">
     <p>
-      <span class="dim">{say(coming.length === 1 || wanted.length ? 'next.only' : label)}</span>
+      <span class="dim">{t(coming.length === 1 || wanted.length ? 'next.only' : label)}</span>
       <strong><Exact text={dayAndTime(next.starts_at, zone(next))} /></strong>
       {#if price}
-        <Filled text={say(price.amount ? 'next.price' : 'price.free')} price={money(price, true)} />
+        <Filled text={t(price.amount ? 'next.price' : 'price.free')} price={money(price, true)} />
       {:else}
         {stateOnline(next, now(), cutOffDays).word}
       {/if}
@@ -59,13 +59,13 @@
       {/if}
       {#if next.timed_entry}
         <a class="button main" href="#showtimes" onclick={showDates}>
-          {say(sells ? 'choose.tickets' : 'next.details')}
+          {t(sells ? 'choose.tickets' : 'next.details')}
         </a>
       {:else}
         {#if link}<a class="button main" href={link.href}>{link.text}</a>{/if}
         {#if coming.length > 1 || !link}
           <a class="button" href="#showtimes" onclick={showDates}>
-            {coming.length > 1 ? say('next.all', { n: coming.length }) : say('next.details')}
+            {coming.length > 1 ? t('next.all', { n: coming.length }) : t('next.details')}
           </a>
         {/if}
       {/if}

@@ -4,7 +4,7 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { type Problem, problemOf } from '$lib/api/problem';
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
@@ -110,12 +110,12 @@
     />{/if}
   <ExchangeConsequencesNotice {booking} {event} {showtime} />
   {#if work.problem}<ProblemBox problem={explained(work.problem, !!showtime.timed_entry)} />{/if}
-  {#if due && provider.test}<p class="note warn small">{say('pay.test')}</p>{/if}
+  {#if due && provider.test}<p class="note warn small">{t('pay.test')}</p>{/if}
   {#if due && !provider.name}<p class="note warn">{tell('change.no_payment')}</p>
   {:else}
     <button class="button main wide" type="button" disabled={isBusy || isChanging || !isCurrent} onclick={confirm}>
       <span>
-        {#if isBusy}{say('paying')}
+        {#if isBusy}{t('paying')}
         {:else if due}<Filled text={tell('change.do.pay')} price={money({ ...difference, amount: due })} />
         {:else if difference.amount <= 0}{tell('change.do')}
         {:else}{tell(shares.every(({ isCredit }) => isCredit) ? 'change.do.credit' : 'change.do.gift')}{/if}
@@ -123,7 +123,7 @@
     </button>
   {/if}
 {:else if problem}<ProblemBox problem={explained(problem, !!showtime.timed_entry)} retry={refresh} />
-{:else}<p class="dim" role="status">{say('holding')}</p>{/if}
+{:else}<p class="dim" role="status">{t('holding')}</p>{/if}
 {@render children?.()}
 <p class="small dim">
   {tell('change.safe')}

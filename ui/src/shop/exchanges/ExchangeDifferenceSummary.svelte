@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { includedReductions } from '$domain/orders/reductions';
@@ -46,7 +46,7 @@
       {/each}
       <tr><th scope="row">{tell('change.sums.old')}</th><td><Exact text="−{money(old_value)}" /></td></tr>
       <tr>
-        <th scope="row">{say('fees.exchange')}</th><td><Exact text={fee.amount ? money(fee) : say('price.free')} /></td>
+        <th scope="row">{t('fees.exchange')}</th><td><Exact text={fee.amount ? money(fee) : t('price.free')} /></td>
       </tr>
       {#if kept.amount}<tr>
           <th scope="row">{tell('change.sums.kept')}</th><td><Exact text={money(kept)} /></td>

@@ -4,7 +4,7 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { Refused, refusalOf, told } from '$lib/api/problem';
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { Work } from '$lib/components/work.svelte';
@@ -59,10 +59,10 @@
 <div role="status" tabindex="-1" bind:this={list}>
   {#each shares as { code, amount, isCredit, withheld } (code)}
     <div class="row small" data-gift>
-      {isCredit ? tell('heading.credit') : say('gift')}
+      {isCredit ? tell('heading.credit') : t('gift')}
       <Exact text="−{money({ ...difference, amount })}" />
       <button class="button quiet small" type="button" onclick={() => use(gifts.filter((gift) => gift.code !== code))}>
-        {say('remove')}
+        {t('remove')}
       </button>
     </div>
     {#if withheld}<p class="small dim"><Filled text={tell('balance.withheld.rest')} sum={money(withheld)} /></p>{/if}

@@ -3,7 +3,6 @@
   import type { Schemas } from '$lib/api/client';
   import { now } from '$lib/api/now.svelte';
   import { localZone, time } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
@@ -15,7 +14,7 @@
   import type { Show } from '$shop/showtimes/show';
   import WheelchairSpaceDialog from '$shop/seat-picker/WheelchairSpaceDialog.svelte';
   import type { Selection } from '$shop/seat-picker/selection.svelte';
-  import { tell as tellSeats } from 'texts:seats';
+  import { t } from 'texts:seats';
   import type { Booking } from './booking';
   import ExchangeConfirmForm from './ExchangeConfirmForm.svelte';
   import { hiddenTickets } from './hidden-types';
@@ -77,7 +76,7 @@
         {house}
         {mine}
         {shows}
-        chosenLabel={tellSeats('pick.yours', { n: mine.size })}
+        chosenLabel={t('pick.yours', { n: mine.size })}
         isThumbnail
         ontoggle={ignore}
         onsection={ignore}
@@ -120,7 +119,7 @@
         <div class="note warn" role="alert">
           <p>{tell(isTimed ? 'problem.slot.hold-expired' : 'problem.change.hold-expired')}</p>
           <button class="button small" type="button" disabled={work.busy} onclick={() => holdAgain(places)}>
-            {say('retry')}
+            {t('retry')}
           </button>
         </div>
       {/if}

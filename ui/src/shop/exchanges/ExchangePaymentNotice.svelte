@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
   import { dayAndTime, localZone, money, time } from '$lib/i18n/format';
-  import { say } from 'texts:order';
+  import { t } from 'texts:order';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
@@ -43,9 +43,9 @@
     {@const isDeclined = !!payment.declined && !isConfirming}
     <div class="note {isDeclined ? 'bad' : 'warn'}">
       <h2>
-        {#if isConfirming}{say('order.confirming')}
-        {:else if payment.state === 'creating'}{say('order.asking')}
-        {:else}{say(isDeclined ? 'order.declined' : 'order.unpaid')}{/if}
+        {#if isConfirming}{t('order.confirming')}
+        {:else if payment.state === 'creating'}{t('order.asking')}
+        {:else}{t(isDeclined ? 'order.declined' : 'order.unpaid')}{/if}
       </h2>
       {#each exchange.items as item, n (n)}
         <p>
@@ -54,19 +54,19 @@
           <Exact text={describe(placesIn(item))} />
         </p>
       {/each}
-      {#if isConfirming}<p>{say('order.confirming.more')}</p>
+      {#if isConfirming}<p>{t('order.confirming.more')}</p>
       {:else}
         <p>
-          {#if isDeclined}{say('order.declined.more')}{/if}
+          {#if isDeclined}{t('order.declined.more')}{/if}
           {tell('change.safe')}
           {#if payment.pays_until}
-            <Filled text={say('order.until')} time={time(payment.pays_until, localZone)} />
+            <Filled text={t('order.until')} time={time(payment.pays_until, localZone)} />
           {/if}
         </p>
         <p class="row">
           {#if payment.page}
             <a class="button main" href={payment.page}>
-              <Filled text={say(isDeclined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} />
+              <Filled text={t(isDeclined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} />
             </a>
           {/if}
           <button class="button" type="button" disabled={work.busy} onclick={() => work.do(giveUp)}>
@@ -85,7 +85,7 @@
         {:else}{tell('change.failed.more')}{/if}
       </p>
       {#if exchangeable && !hasGivenUp}
-        <p><a class="button main" href={stepLink({ change: exchangeable.showtime })}>{say('retry')}</a></p>
+        <p><a class="button main" href={stepLink({ change: exchangeable.showtime })}>{t('retry')}</a></p>
       {/if}
     </div>
   {/if}

@@ -3,7 +3,6 @@
   import { onMount } from 'svelte';
   import { problemOf } from '$lib/api/problem';
   import { dayAndTime } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { go } from '$lib/navigation/router.svelte';
@@ -19,7 +18,7 @@
   import type { Selection } from '$shop/seat-picker/selection.svelte';
   import { spacesLine } from '$shop/seat-picker/status-line';
   import { placesLine } from '$shop/seat-picker/selection-text';
-  import { tell as tellSeats } from 'texts:seats';
+  import { t } from 'texts:seats';
   import ExchangeBackLink from './ExchangeBackLink.svelte';
   import { announce, type Booking } from './booking';
   import { hiddenTickets, holdKeepingTypes } from './hidden-types';
@@ -88,7 +87,7 @@
         href={booking.draft.hold ? review : stepLink({ change, event: showtime.event })}
         text={tell('change.back')}
       />
-      <h1 tabindex="-1" use:announce>{house.count ? tellSeats('pick.choose', { n: size }) : say('choose.tickets')}</h1>
+      <h1 tabindex="-1" use:announce>{house.count ? t('pick.choose', { n: size }) : t('choose.tickets')}</h1>
       <p class="small">{show.event.title}, <Exact text={dayAndTime(showtime.starts_at, showtime.zone ?? 'UTC')} /></p>
     </div>
   </section>
@@ -99,12 +98,12 @@
       <div class="row">
         <p class="small dim">{tell('change.current')} <Exact text={describe(booking.tickets)} /></p>
         <button class="button quiet small" type="button" onclick={() => (selection.asList = !asList)}>
-          {say(asList ? 'view.plan' : 'view.list')}
+          {t(asList ? 'view.plan' : 'view.list')}
         </button>
       </div>
       {#if asList}<PlaceListView bind:this={list} bind:section {selection} canChoose />
       {:else}
-        <section class="plan" aria-label={say('plan')}>
+        <section class="plan" aria-label={t('plan')}>
           <SeatMap
             bind:this={map}
             {house}
@@ -119,13 +118,13 @@
         </section>
       {/if}
     {:else}<StandingAreaPicker {selection} canChoose />{/if}
-    {#if lost.length}<p class="note warn" role="alert">{say('lost.title', { n: lost.length })}</p>{/if}
+    {#if lost.length}<p class="note warn" role="alert">{t('lost.title', { n: lost.length })}</p>{/if}
     {#if refusal?.code === 'no-wheelchair'}<NoWheelchairSpaceNotice {selection} onwithout={proposeWithoutSpace} />
     {:else if refusal}<ProblemBox problem={explained(refusal, !!showtime.timed_entry)} />{/if}
     <div class="row bar">
       <p class="small" role="status">
         <Exact text={placesLine(selection)} />
-        {#if missing && lines.length}<br /><strong>{tellSeats('pick.more', { n: missing })}</strong>{/if}
+        {#if missing && lines.length}<br /><strong>{t('pick.more', { n: missing })}</strong>{/if}
       </p>
       <button
         class="button main"
@@ -133,8 +132,8 @@
         disabled={!!missing && !house.count}
         onclick={() => (missing ? live.known.then(proposeBest) : hold())}
       >
-        {#if selection.busy}{say('holding')}
-        {:else}{missing && house.count ? tellSeats('pick.best', { n: size }) : tell('change.continue')}{/if}
+        {#if selection.busy}{t('holding')}
+        {:else}{missing && house.count ? t('pick.best', { n: size }) : tell('change.continue')}{/if}
       </button>
     </div>
   </div>

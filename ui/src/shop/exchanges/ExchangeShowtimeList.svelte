@@ -5,7 +5,7 @@
   import { every } from '$lib/api/every';
   import { type Problem, problemOf } from '$lib/api/problem';
   import { ahead, date, dayAndTime, money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
@@ -113,7 +113,12 @@
     </div>
   {/if}
   {#if timed === event}
-    {#key event}<ExchangeSlotPicker {booking} {event} busy={holding.busy ? chosen : undefined} onchoose={choose} />{/key}
+    {#key event}<ExchangeSlotPicker
+        {booking}
+        {event}
+        busy={holding.busy ? chosen : undefined}
+        onchoose={choose}
+      />{/key}
     {#if holding.problem}<div use:reveal><ProblemBox problem={explained(holding.problem, true)} /></div>{/if}
   {:else if hasManyDates || firstDay}
     <label class="field">
@@ -146,7 +151,7 @@
     </ol>
   {:else}
     {#if !problem && !cursor && timed !== event}<p role="status">
-        {proposals ? tell('change.no_dates') : say('holding')}
+        {proposals ? tell('change.no_dates') : t('holding')}
       </p>{/if}
   {/each}
   {#if problem}<ProblemBox problem={explained(problem)} retry={() => load(cursor)} />

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { date, money, time } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import Exact from '$lib/components/Exact.svelte';
   import { inWords } from '$domain/showtimes/rows';
   import { unsigned } from './places';
@@ -25,16 +25,16 @@
     <strong>{date(start, zone, { weekday: 'long' })}, <Exact text={time(start, zone)} /></strong>
     {#if isInSeason}<span class="small">{tell('change.in_season')}</span>{/if}
     <span class="small dim">
-      {#if isBusy}{say('holding')}
+      {#if isBusy}{t('holding')}
       {:else if availability === 'same_seats'}
         <span class="good">
-          {hold?.places?.length ? tell('change.same', { n: hold.places.length }) : say('state.free')}
+          {hold?.places?.length ? tell('change.same', { n: hold.places.length }) : t('state.free')}
         </span>
       {:else if availability === 'other_seats'}<Exact text={inWords(labels ?? []).join('; ')} />
       {:else if availability === 'choose' && needsSpace}
         {tell(proposal.wheelchair_spaces === 0 ? 'change.no_space.date' : 'change.no_space')}
-      {:else if availability === 'choose'}{say('choose.seats')}
-      {:else}{say(availability === 'sold_out' ? 'state.soldout' : 'notselling')}{/if}
+      {:else if availability === 'choose'}{t('choose.seats')}
+      {:else}{t(availability === 'sold_out' ? 'state.soldout' : 'notselling')}{/if}
     </span>
   </span>
   {#if difference}

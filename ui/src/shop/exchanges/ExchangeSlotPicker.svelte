@@ -5,7 +5,7 @@
   import { now } from '$lib/api/now.svelte';
   import { problemOf } from '$lib/api/problem';
   import { time } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import Exact from '$lib/components/Exact.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { weekdayMark } from '$domain/showtimes/night-slots';
@@ -43,7 +43,7 @@
 </script>
 
 {#await loading}
-  <p role="status">{say('holding')}</p>
+  <p role="status">{t('holding')}</p>
 {:then loaded}
   {#if loaded?.days.length}
     <div>
@@ -60,7 +60,7 @@
           >
             <strong><Exact text={weekdayMark(slot) + time(slot.starts_at, zone(slot))} /></strong>
             <span class="small">
-              {isBooked ? tell('change.time.yours') : busy === slot.id ? say('holding') : leftIn(slot, now())}
+              {isBooked ? tell('change.time.yours') : busy === slot.id ? t('holding') : leftIn(slot, now())}
             </span>
             {#if booking.seasonDates.has(slot.id)}<span class="small">{tell('change.in_season')}</span>{/if}
           </button>

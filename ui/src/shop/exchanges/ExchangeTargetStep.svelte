@@ -125,7 +125,10 @@
   <div class="skeleton wrap" aria-hidden="true"><div></div></div>
 {:else if !hold && booking.tickets.length > mostAtOnce(show.showtime)}
   <div class="wrap">
-    <ExchangeBackLink href={stepLink({ change: booking.showtime.id, event: show.event.id })} text={tell('change.dates')} />
+    <ExchangeBackLink
+      href={stepLink({ change: booking.showtime.id, event: show.event.id })}
+      text={tell('change.dates')}
+    />
     <h1 tabindex="-1" use:announce>{tell('change.title')}</h1>
     <GroupLimitNotice {booking} showtime={show.showtime} />
   </div>

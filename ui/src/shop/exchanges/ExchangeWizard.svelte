@@ -4,7 +4,7 @@
   import type { Schemas } from '$lib/api/client';
   import { dayAndTime } from '$lib/i18n/format';
   import { sayIf } from '$lib/i18n/words.svelte';
-  import { say } from 'texts:order';
+  import { t } from 'texts:order';
   import { inLanguage } from '$lib/components/brand.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
@@ -109,13 +109,13 @@
   <div>
     <section class="paper">
       <div class="wrap head">
-        <ExchangeBackLink href={orderLink()} text={say('back.order')} />
+        <ExchangeBackLink href={orderLink()} text={t('back.order')} />
         <h1 tabindex="-1" use:announce>{tell('change.title')}</h1>
         <p class="small">
           <strong>{event.title}</strong><br />
           <Filled text={tell('change.booked')} when={dayAndTime(showtime.starts_at, zone)} /><br />
           <Exact text={describe(valid)} /><br />
-          <Filled text={say('order.reference')} reference={order.booking_reference} />
+          <Filled text={t('order.reference')} reference={order.booking_reference} />
         </p>
       </div>
     </section>

@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
-  import { say } from 'texts:order';
+  import { t } from 'texts:order';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
@@ -64,7 +64,7 @@
         <span>
           <Exact text={nameOf(ticket)} /><br />
           <span class="small"><Filled text={tell('resale.amount')} sum={money(amount)} /></span>
-          {#if ticket.holder}<br /><span class="small">{say('ticket.passed', { name: ticket.holder.name })}</span>{/if}
+          {#if ticket.holder}<br /><span class="small">{t('ticket.passed', { name: ticket.holder.name })}</span>{/if}
         </span>
       </label>
     {/if}
@@ -77,6 +77,6 @@
     <button class="button main" type="button" disabled={!chosen.length || work.busy} onclick={() => work.do(offer)}>
       {chosen.length ? tell('resale.do', { n: chosen.length }) : tell('resale.do.none')}
     </button>
-    <button class="button quiet" type="button" onclick={onclose}>{say('return.not')}</button>
+    <button class="button quiet" type="button" onclick={onclose}>{t('return.not')}</button>
   </p>
 </fieldset>

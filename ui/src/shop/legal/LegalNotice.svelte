@@ -6,7 +6,7 @@
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { here } from '$lib/navigation/router.svelte';
   import { loadAllProfiles, loadProfile } from '$domain/legal/seller';
-  import { tell } from 'texts:legal';
+  import { t } from 'texts:legal';
 
   const id = $derived(new URLSearchParams(here.query).get('of') ?? meta('house')[0]);
   const profiles = $derived.by(async () => {
@@ -19,20 +19,20 @@
 {#await profiles}
   <div class="skeleton" aria-hidden="true"><div></div></div>
 {:then all}
-  {#if all.length !== 1}<p>{tell(all.length ? 'legal.several' : 'legal.nobody')}</p>{/if}
+  {#if all.length !== 1}<p>{t(all.length ? 'legal.several' : 'legal.nobody')}</p>{/if}
   {#each all as { id, name, email, seller } (id)}
     <section data-seller>
       <h2>{seller?.name ?? name}</h2>
-      {#if seller}<p class="address">{seller.address}</p>{:else}<p>{tell('legal.missing')}</p>{/if}
+      {#if seller}<p class="address">{seller.address}</p>{:else}<p>{t('legal.missing')}</p>{/if}
       <dl>
-        {#if seller && seller.name !== name}<dt>{tell('legal.trading')}</dt>
+        {#if seller && seller.name !== name}<dt>{t('legal.trading')}</dt>
           <dd>{name}</dd>{/if}
-        {#if seller?.phone}<dt>{tell('legal.phone')}</dt>
+        {#if seller?.phone}<dt>{t('legal.phone')}</dt>
           <dd><a href="tel:{seller.phone.replace(/\(0\)|[^\d+]/g, '')}">{seller.phone}</a></dd>{/if}
-        {#if email}<dt>{tell('legal.email')}</dt>
+        {#if email}<dt>{t('legal.email')}</dt>
           <dd><a href="mailto:{email}">{email}</a></dd>{/if}
         {#each ['represented_by', 'register', 'vat_id'] as const as field (field)}
-          {#if seller?.[field]}<dt>{tell(`legal.${field}`)}</dt>
+          {#if seller?.[field]}<dt>{t(`legal.${field}`)}</dt>
             <dd>{seller[field]}</dd>{/if}
         {/each}
       </dl>

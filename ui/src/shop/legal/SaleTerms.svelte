@@ -8,7 +8,7 @@
   import { language } from '$lib/i18n/words.svelte';
   import { exchangeTerms } from './exchange-terms';
   import { groupByRefundRule, noticePeriod, pastDeadline, type SoldShowtime } from './refund-rules';
-  import { tell } from 'texts:legal';
+  import { t } from 'texts:legal';
   import { brand } from '$lib/components/brand.svelte';
 
   type Props = {
@@ -36,7 +36,7 @@
   );
   const lateTexts = $derived.by(() => {
     const text = (rule: 'refunds' | 'exchanges' | 'both', late: SoldShowtime[]) =>
-      late.length ? [tell(`sale.late.${rule}.${late.length === sold?.length ? 'all' : 'some'}`)] : [];
+      late.length ? [t(`sale.late.${rule}.${late.length === sold?.length ? 'all' : 'some'}`)] : [];
     const isSame =
       lateForRefunds.length === lateForExchanges.length &&
       lateForRefunds.every((one) => lateForExchanges.includes(one));
@@ -55,12 +55,12 @@
   const seller = $derived(profile?.seller?.name ?? profile?.name);
 
   function refundText(rule: Schemas['RefundRule'] | undefined): string {
-    if (!rule) return tell('sale.refund.none');
+    if (!rule) return t('sale.refund.none');
     const minutes = rule.until_minutes_before_start;
     const until = minutes
-      ? tell('sale.refund.before', { period: noticePeriod(minutes, language()) })
-      : tell('sale.refund.start');
-    return rule.keep_fees ? `${until} ${tell('sale.refund.fees')}` : until;
+      ? t('sale.refund.before', { period: noticePeriod(minutes, language()) })
+      : t('sale.refund.start');
+    return rule.keep_fees ? `${until} ${t('sale.refund.fees')}` : until;
   }
 </script>
 
@@ -72,19 +72,19 @@
 
 {#if events || hasGift}<p class="small" data-refund-rule>
     {#if events}
-      {#if events.length}<strong>{tell(hasSubscription ? 'sale.singles' : 'sale.refund')}</strong>{/if}
+      {#if events.length}<strong>{t(hasSubscription ? 'sale.singles' : 'sale.refund')}</strong>{/if}
       {#each groups as { rule, titles }, n (n)}
         {groups.length > 1 || lateForRefunds.length ? `${list(titles)}: ` : ''}{`${refundText(rule)} `}
       {/each}
       {#if lateTexts.length}<strong>{lateTexts.join(' ')}</strong>{/if}
-      {tell('sale.no_withdrawal')}
+      {t('sale.no_withdrawal')}
     {/if}
-    {#if hasGift}{@render linked(tell('sale.withdrawal'), '/withdraw')}{/if}
+    {#if hasGift}{@render linked(t('sale.withdrawal'), '/withdraw')}{/if}
   </p>{/if}
 {#each exchanges as text (text)}<p class="small" data-exchange-rule>{text}</p>{/each}
 {@render children?.()}
 <p class="small dim" data-sale-terms>
-  {@render linked(tell('sale.terms'), '/terms')}
-  {#if seller}{@render linked(tell('sale.seller'), '/legal', seller)}{/if}
-  {@render linked(tell('sale.privacy'), '/privacy')}
+  {@render linked(t('sale.terms'), '/terms')}
+  {#if seller}{@render linked(t('sale.seller'), '/legal', seller)}{/if}
+  {@render linked(t('sale.privacy'), '/privacy')}
 </p>

@@ -7,13 +7,13 @@
   import { now } from '$lib/api/now.svelte';
   import { Once } from '$lib/api/idempotency';
   import { dayKey, localZone } from '$lib/i18n/format';
-  import { language, say } from '$lib/i18n/words.svelte';
+  import { language } from '$lib/i18n/words.svelte';
   import { brand, wear } from '$lib/components/brand.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
   import WithdrawalEffectText from '$domain/legal/WithdrawalEffectText.svelte';
   import { loadAllProfiles } from '$domain/legal/seller';
-  import { tell } from 'texts:withdraw';
+  import { t } from 'texts:withdraw';
 
   type Notice = Schemas['Termination'];
   type Props = {
@@ -100,29 +100,29 @@
 <form class="panel stack" onsubmit={send}>
   {#if !organization}
     <label class="field">
-      <span>{tell('withdraw.house')}</span>
+      <span>{t('withdraw.house')}</span>
       <select required bind:value={house} onchange={() => wear(house)}>
         {#await loadAllProfiles() then houses}
           {#each houses as { id, name } (id)}<option value={id}>{name}</option>{/each}
-        {:catch}<option value="">{say('problem.title')}</option>{/await}
+        {:catch}<option value="">{t('problem.title')}</option>{/await}
       </select>
     </label>
   {/if}
   <fieldset>
-    <legend><strong>{tell('withdraw.contract')}</strong></legend>
+    <legend><strong>{t('withdraw.contract')}</strong></legend>
     {#each CONTRACTS[kind] as one (one)}
       <label class="check">
         <input type="radio" name="contract" required checked={one === contract} onchange={() => (chosen = one)} />
-        {tell(`withdraw.contract.${one}`)}
+        {t(`withdraw.contract.${one}`)}
       </label>
     {/each}
   </fieldset>
   <label class="field">
-    <span>{say('form.name')}</span>
+    <span>{t('form.name')}</span>
     <input autocomplete="name" required maxlength="200" bind:value={entered.name} />
   </label>
   <div class="field">
-    <label for="email">{say('form.email')}</label>
+    <label for="email">{t('form.email')}</label>
     <input
       id="email"
       type="email"
@@ -132,22 +132,22 @@
       aria-describedby="email-about"
       bind:value={entered.email}
     />
-    <span class="hint" id="email-about">{tell('withdraw.email')}</span>
+    <span class="hint" id="email-about">{t('withdraw.email')}</span>
   </div>
   <label class="field">
     <span>
-      {tell('withdraw.reference')}
-      {#if !order}<span class="dim">({say('optional')})</span>{/if}
+      {t('withdraw.reference')}
+      {#if !order}<span class="dim">({t('optional')})</span>{/if}
     </span>
     <input autocomplete="off" maxlength="200" readonly={!!order} bind:value={entered.reference} />
   </label>
   {#if kind === 'cancellation'}
     <fieldset>
-      <legend><strong>{tell('withdraw.ends')}</strong></legend>
+      <legend><strong>{t('withdraw.ends')}</strong></legend>
       {#each ['term', 'now', 'day'] as const as value (value)}
         <label class="check">
           <input type="radio" name="ends" {value} bind:group={ending.ends} />
-          {tell(`withdraw.ends.${value}`)}
+          {t(`withdraw.ends.${value}`)}
         </label>
       {/each}
       {#if ending.ends === 'day'}
@@ -156,13 +156,13 @@
           type="date"
           required
           min={dayKey(new Date(now()).toISOString(), localZone)}
-          aria-label={tell('withdraw.day')}
+          aria-label={t('withdraw.day')}
           bind:value={ending.day}
         />
       {/if}
     </fieldset>
     <div class="field">
-      <label for="reason">{tell('withdraw.reason')} <span class="dim">({say('optional')})</span></label>
+      <label for="reason">{t('withdraw.reason')} <span class="dim">({t('optional')})</span></label>
       <input
         id="reason"
         autocomplete="off"
@@ -170,18 +170,18 @@
         aria-describedby="reason-about"
         bind:value={ending.reason}
       />
-      <span class="hint" id="reason-about">{tell('withdraw.reason.hint')}</span>
+      <span class="hint" id="reason-about">{t('withdraw.reason.hint')}</span>
     </div>
   {/if}
   <div role="status" data-preview>
     {#if preview?.effect}
-      <p class="note"><WithdrawalEffectText notice={preview} /> {tell('withdraw.final')}</p>
+      <p class="note"><WithdrawalEffectText notice={preview} /> {t('withdraw.final')}</p>
     {:else if preview?.obstacle}
-      <p class="note warn">{tell(`withdraw.obstacle.${preview.obstacle}`)} {tell('withdraw.anyway')}</p>
+      <p class="note warn">{t(`withdraw.obstacle.${preview.obstacle}`)} {t('withdraw.anyway')}</p>
     {/if}
   </div>
   {#if work.problem}<ProblemBox problem={work.problem} />{/if}
-  <button class="button main wide" disabled={isPreviewing}>{tell(`withdraw.send.${kind}`)}</button>
+  <button class="button main wide" disabled={isPreviewing}>{t(`withdraw.send.${kind}`)}</button>
 </form>
 
 <style>

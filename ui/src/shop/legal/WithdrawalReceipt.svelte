@@ -9,7 +9,7 @@
   import { Work } from '$lib/components/work.svelte';
   import WithdrawalDeclaration from '$domain/legal/WithdrawalDeclaration.svelte';
   import WithdrawalEffectText from '$domain/legal/WithdrawalEffectText.svelte';
-  import { tell } from 'texts:withdraw';
+  import { t } from 'texts:withdraw';
 
   type Notice = Schemas['Termination'];
   let { notice, token, onchange }: { notice: Notice; token: string; onchange: (notice: Notice) => void } = $props();
@@ -30,22 +30,22 @@
 </script>
 
 <div class="note" class:good={isDone} tabindex="-1" bind:this={outcome} data-notice={notice.state}>
-  <h2>{tell(`withdraw.${isDone ? 'done' : 'sent'}.${notice.kind}`)}</h2>
+  <h2>{t(`withdraw.${isDone ? 'done' : 'sent'}.${notice.kind}`)}</h2>
   {#if isDone}
     <p><WithdrawalEffectText {notice} /></p>
-    <p>{tell('withdraw.mail', { email: notice.email })}</p>
+    <p>{t('withdraw.mail', { email: notice.email })}</p>
   {:else if notice.state === 'closed'}
-    <p>{tell('withdraw.closed')}</p>
+    <p>{t('withdraw.closed')}</p>
   {:else if notice.effect}
-    <p>{tell('withdraw.confirm')}</p>
-    <p><WithdrawalEffectText {notice} /> {tell('withdraw.final')}</p>
-    <button class="button main no-print" type="button" onclick={confirm}>{tell(`withdraw.send.${notice.kind}`)}</button>
+    <p>{t('withdraw.confirm')}</p>
+    <p><WithdrawalEffectText {notice} /> {t('withdraw.final')}</p>
+    <button class="button main no-print" type="button" onclick={confirm}>{t(`withdraw.send.${notice.kind}`)}</button>
   {:else}
     <p>
-      {#if notice.obstacle}{tell(`withdraw.obstacle.${notice.obstacle}`)} {tell('withdraw.decides')}
-      {:else}{tell('withdraw.next')}{/if}
+      {#if notice.obstacle}{t(`withdraw.obstacle.${notice.obstacle}`)} {t('withdraw.decides')}
+      {:else}{t('withdraw.next')}{/if}
     </p>
-    <p>{tell('withdraw.mail', { email: notice.email })}</p>
+    <p>{t('withdraw.mail', { email: notice.email })}</p>
   {/if}
 </div>
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
@@ -53,8 +53,8 @@
   <p><Exact text={sellerLine() || houseName()} /></p>
   <WithdrawalDeclaration {notice} />
   <div class="row no-print">
-    <button class="button" type="button" onclick={() => print()}>{tell('withdraw.print')}</button>
-    {#if notice.order}<a href="/o/{notice.order}{token && `#${token}`}">{tell('withdraw.order')}</a>{/if}
+    <button class="button" type="button" onclick={() => print()}>{t('withdraw.print')}</button>
+    {#if notice.order}<a href="/o/{notice.order}{token && `#${token}`}">{t('withdraw.order')}</a>{/if}
   </div>
 </div>
 

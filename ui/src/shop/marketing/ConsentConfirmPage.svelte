@@ -5,7 +5,7 @@
   import Title from '$lib/components/Title.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { here } from '$lib/navigation/router.svelte';
-  import { tell } from 'texts:marketing';
+  import { t } from 'texts:marketing';
 
   let { id: _ }: { id: string } = $props();
   const token = $derived(here.hash.slice(1));
@@ -25,17 +25,17 @@
     });
 </script>
 
-<Title text={tell(`consent.${step}`)} />
-<h1 aria-live="polite">{tell(`consent.${step}`)}</h1>
-<p class="lead">{tell(`consent.${step}.more`)}</p>
+<Title text={t(`consent.${step}`)} />
+<h1 aria-live="polite">{t(`consent.${step}`)}</h1>
+<p class="lead">{t(`consent.${step}.more`)}</p>
 {#if step === 'ask' && work}
   {#if work.problem}<ProblemBox problem={work.problem} />{/if}
   <p class="row">
     <button class="button main" type="button" disabled={work.busy} onclick={() => answer(true)}>
-      {tell('consent.yes')}
+      {t('consent.yes')}
     </button>
     <button class="button" type="button" disabled={work.busy} onclick={() => answer(false)}>
-      {tell('consent.no')}
+      {t('consent.no')}
     </button>
   </p>
 {/if}

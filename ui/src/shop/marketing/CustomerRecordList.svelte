@@ -6,7 +6,7 @@
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { CHANNELS } from '$domain/marketing/channels';
-  import { tell } from 'texts:marketing';
+  import { t } from 'texts:marketing';
 
   const work = new Work();
   let records: OwnRecord[] = $state.raw([]);
@@ -33,7 +33,7 @@
 {#each grouped(records, ({ organization }) => organization) as [organization, people] (organization)}
   {@const name = people[0]?.organization_name ?? ''}
   {@const consents = people.flatMap((person) => person.consents)}
-  <h2>{tell('record.title', { name })}</h2>
+  <h2>{t('record.title', { name })}</h2>
   {#each people as { id, details } (id)}
     <p class="details">
       {[details.name, ...details.emails, details.phone, details.postal_address, details.access_needs]
@@ -41,10 +41,10 @@
         .join('\n')}
     </p>
   {/each}
-  <p class="small dim">{tell('record.change')}</p>
-  <h3>{tell('record.news')}</h3>
+  <p class="small dim">{t('record.change')}</p>
+  <h3>{t('record.news')}</h3>
   {#each CHANNELS as channel (channel)}
-    {@const wording = tell(`record.${channel}`, { name })}
+    {@const wording = t(`record.${channel}`, { name })}
     <label class="check">
       <input
         type="checkbox"
@@ -54,7 +54,7 @@
       {wording}
     </label>
   {/each}
-  <p role="status">{savedFor === organization ? tell('record.saved') : ''}</p>
+  <p role="status">{savedFor === organization ? t('record.saved') : ''}</p>
 {/each}
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
 

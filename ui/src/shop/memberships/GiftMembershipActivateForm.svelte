@@ -3,7 +3,8 @@
   import { onMount } from 'svelte';
   import type { Schemas } from '$lib/api/client';
   import { knownAs } from '$lib/api/kept';
-  import { language, say } from '$lib/i18n/words.svelte';
+  import { language } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { openGift } from '$domain/memberships/membership-api';
   import GiftMembershipCard from './GiftMembershipCard.svelte';
   import { WhoIsMeant } from './person-choice.svelte';
@@ -44,11 +45,11 @@
   {#if gift.open}
     <form class="stack no-print" onsubmit={activate}>
       <label class="field">
-        <span>{say('form.name')}</span>
+        <span>{t('form.name')}</span>
         <input autocomplete="name" maxlength="200" required bind:value={person.name} />
       </label>
       <label class="field">
-        <span>{say('form.email')}</span>
+        <span>{t('form.email')}</span>
         <input type="email" autocomplete="email" maxlength="200" required bind:value={person.email} />
       </label>
       {#if who.question}<PersonPicker {who} />{/if}
@@ -57,13 +58,13 @@
         <button class="button main" disabled={work.busy}>{tell('present.activate')}</button>
         <button class="button quiet" type="button" onclick={() => print()}>{tell('present.print')}</button>
       </p>
-      <p class="small"><a href="/privacy?of={gift.scheme.organization}" target="_blank">{say('nav.privacy')}</a></p>
+      <p class="small"><a href="/privacy?of={gift.scheme.organization}" target="_blank">{t('nav.privacy')}</a></p>
     </form>
   {:else}
     <p class="note" class:good={activatedFor} role="alert">
       {activatedFor ? tell('present.done', { email: activatedFor }) : tell('present.used')}
     </p>
-    <p><a class="button" href={home()}>{say('back.programme')}</a></p>
+    <p><a class="button" href={home()}>{t('back.programme')}</a></p>
   {/if}
 {:else if work.problem}
   <ProblemBox problem={work.problem} retry={() => work.do(ask)} />

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { campaign } from '$lib/api/campaign';
   import { client, given, type Schemas } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import PayerForm, { type Placing } from '$shop/order-lines/buying/PayerForm.svelte';
   import type { Member, PricedScheme } from '$domain/memberships/membership-api';
   import MembershipBenefitList from './MembershipBenefitList.svelte';
@@ -48,7 +48,7 @@
     return placed;
   }
   const labelFor = (method: string) =>
-    method === 'free' ? tell('join.free') : method === 'transfer' ? tellPaying('pay.transfer') : say('pay');
+    method === 'free' ? tell('join.free') : method === 'transfer' ? tellPaying('pay.transfer') : t('pay');
 </script>
 
 <PayerForm
@@ -61,7 +61,7 @@
   known={member && query.has('another') ? { email: member.email, name: '' } : member}
   texts={{
     emailHint: tell(isGift ? 'join.email.gift' : 'join.email'),
-    name: say('form.name'),
+    name: t('form.name'),
     none: tell('join.none'),
   }}
   needsCorrection={() => !!start?.finish()}
@@ -98,7 +98,7 @@
   </fieldset>
   {#if isGift}
     <div class="field">
-      <label for="message">{tellPaying('shop.message')} <span class="dim">({say('optional')})</span></label>
+      <label for="message">{tellPaying('shop.message')} <span class="dim">({t('optional')})</span></label>
       <textarea
         class="input"
         id="message"

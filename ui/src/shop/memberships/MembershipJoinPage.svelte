@@ -1,7 +1,7 @@
 <!-- Buying, renewing or giving a membership without tickets. -->
 <script lang="ts">
   import { basketItems } from '$shop/basket/store.svelte';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import TicketlessPurchaseLayout from '$shop/order-lines/buying/TicketlessPurchaseLayout.svelte';
   import AlreadyJoinedNotice from './AlreadyJoinedNotice.svelte';
   import { type Member, type PricedScheme, readMember, readSchemes } from '$domain/memberships/membership-api';
@@ -19,7 +19,7 @@
   let wantsAnother = $state(query.has('gift'));
   const isMember = $derived(currentMemberships(member).length > 0);
   const isJoined = $derived(!isMember && schemes.some(({ id }) => hasJoined(id)));
-  const title = $derived(isJoined || member?.memberships.length ? say('nav.join') : tell('join.title'));
+  const title = $derived(isJoined || member?.memberships.length ? t('nav.join') : tell('join.title'));
 
   async function read(organization: string | undefined): Promise<boolean> {
     [schemes, member] = await Promise.all([

@@ -3,7 +3,7 @@
   import SignInLinkForm from '$domain/account/SignInLinkForm.svelte';
   import { now } from '$lib/api/now.svelte';
   import { problemOf, told } from '$lib/api/problem';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { inLanguage } from '$lib/components/brand.svelte';
   import AlreadyJoinedNotice from './AlreadyJoinedNotice.svelte';
   import type { PricedScheme } from '$domain/memberships/membership-api';
@@ -74,7 +74,7 @@
         autocapitalize="characters"
         spellcheck="false"
       />
-      <button class="button">{say('voucher.use')}</button>
+      <button class="button">{t('voucher.use')}</button>
     </div>
     <span id="{id}-wrong" class:wrong role="status">{wrong}</span>
   </form>

@@ -3,7 +3,13 @@ import type { Schemas } from '$lib/api/client';
 import { now } from '$lib/api/now.svelte';
 import { store, stored, visit } from '$lib/api/storage';
 import { itemFor } from '$shop/basket/store.svelte';
-import { type Member, type PricedScheme, readBenefits, readHousehold, readSchemes } from '$domain/memberships/membership-api';
+import {
+  type Member,
+  type PricedScheme,
+  readBenefits,
+  readHousehold,
+  readSchemes,
+} from '$domain/memberships/membership-api';
 import { hasJoined } from '$domain/memberships/joined.svelte';
 import { currentMemberships, earliest, presaleFor, presalesOf, type Sale } from '$domain/memberships/presale-rules';
 

@@ -10,7 +10,7 @@ import { MemberPrices, type Tickets, withoutHold } from '$domain/memberships/pri
 import { withTypesOf } from '$domain/memberships/presale-rules';
 
 export class SeatAccess extends Access {
-  readonly Notice = AtSeats;
+  readonly Notice = SeatPagePresalePanel;
   /** What the visitor's promo code unlocks. */
   opens: Schemas['VoucherOpens'] | undefined;
 

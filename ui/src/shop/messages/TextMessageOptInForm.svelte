@@ -1,10 +1,9 @@
 <!-- Turns text messages about an order or a waitlist entry on and off. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
-  import { tell } from 'texts:messages';
+  import { t } from 'texts:messages';
 
   type Props = {
     kind: 'order' | 'entry';
@@ -41,38 +40,38 @@
 
 <div class="no-print" tabindex="-1" bind:this={container}>
   {#if phone}
-    <p role="status">{tell(isStopped ? 'messages.sms.stopped' : `messages.sms.is.${kind}`, { phone })}</p>
+    <p role="status">{t(isStopped ? 'messages.sms.stopped' : `messages.sms.is.${kind}`, { phone })}</p>
     <p class="row">
       {#if isStopped}
         <button class="button small" type="button" disabled={work.busy} onclick={() => change(phone ?? '')}>
-          {tell('messages.sms.resume')}
+          {t('messages.sms.resume')}
         </button>
       {/if}
       <button class="button small" type="button" disabled={work.busy} onclick={() => change('')}>
-        {tell(isStopped ? 'messages.sms.remove' : 'messages.sms.off')}
+        {t(isStopped ? 'messages.sms.remove' : 'messages.sms.off')}
       </button>
     </p>
   {:else}
     <form class="row" onsubmit={add}>
       <label class="field">
-        <span>{tell(`messages.sms.offer.${kind}`)}</span><input
+        <span>{t(`messages.sms.offer.${kind}`)}</span><input
           type="tel"
           inputmode="tel"
           autocomplete="tel"
           required
           maxlength="64"
-          placeholder={say('form.phone')}
+          placeholder={t('form.phone')}
           aria-invalid={isWrong}
           aria-describedby={isWrong ? 'phone-wrong' : undefined}
           bind:value={typed}
         />
       </label>
-      <button class="button" disabled={work.busy}>{tell('messages.sms.on')}</button>
+      <button class="button" disabled={work.busy}>{t('messages.sms.on')}</button>
     </form>
   {/if}
   {#if isWrong}
     <p class="wrong" id="phone-wrong" role="alert">
-      {tell(work.problem?.reason === 'country-not-served' ? 'messages.sms.country' : 'messages.sms.wrong')}
+      {t(work.problem?.reason === 'country-not-served' ? 'messages.sms.country' : 'messages.sms.wrong')}
     </p>
   {:else if work.problem}
     <ProblemBox problem={work.problem} />

@@ -9,7 +9,7 @@
   import OrderShowtimeCard from '$shop/orders/OrderShowtimeCard.svelte';
   import BookingRow from './BookingRow.svelte';
   import type { Booking } from './bookings';
-  import { tell } from 'texts:tickets';
+  import { t } from 'texts:tickets';
 
   let { booking, openOrder }: { booking: Booking; openOrder: (booking: Booking) => OpenOrder } = $props();
   let open: OpenOrder | undefined = $state.raw();
@@ -43,13 +43,13 @@
   {:else if open && showtime && tickets.length}
     <OrderShowtimeCard {open} {showtime} {tickets} href={booking.href}>
       {#snippet about()}
-        {#if booking.change}<p><span class="tag warn">{tell(`find.show.${booking.change}`)}</span></p>{/if}
+        {#if booking.change}<p><span class="tag warn">{t(`find.show.${booking.change}`)}</span></p>{/if}
         <p class="small">
-          {tell('find.tickets', { n: tickets.length })} ·
-          {#if booking.received}<a href={booking.href}>{tell('find.received')}</a>
+          {t('find.tickets', { n: tickets.length })} ·
+          {#if booking.received}<a href={booking.href}>{t('find.received')}</a>
           {:else}
             <a href={booking.href}>
-              {tell('find.reference')} <strong><Exact text={booking.reference ?? ''} /></strong>
+              {t('find.reference')} <strong><Exact text={booking.reference ?? ''} /></strong>
             </a>
           {/if}
         </p>

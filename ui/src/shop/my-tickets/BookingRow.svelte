@@ -1,9 +1,8 @@
 <script lang="ts">
   import { date, money, time } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import type { Booking } from './bookings';
-  import { tell } from 'texts:tickets';
+  import { t } from 'texts:tickets';
 
   let { booking }: { booking: Booking } = $props();
   const { href, title, startsAt, zone, giftValue, reference, tickets, status, change, hasChoice } = $derived(booking);
@@ -15,25 +14,25 @@
   </span>
   <div>
     <a {href}>
-      {#if giftValue}{say('gift')}, <Exact text={money(giftValue)} />{:else}{title}{/if}
+      {#if giftValue}{t('gift')}, <Exact text={money(giftValue)} />{:else}{title}{/if}
     </a>
-    {#if change}<p><span class="tag warn">{tell(`find.show.${change}`)}</span></p>{/if}
-    {#if hasChoice}<p class="small"><b>{tell('find.choose')}</b></p>{/if}
+    {#if change}<p><span class="tag warn">{t(`find.show.${change}`)}</span></p>{/if}
+    {#if hasChoice}<p class="small"><b>{t('find.choose')}</b></p>{/if}
     <p class="small dim">
-      {#if change === 'postponed'}{tell('find.originally')}{/if}
+      {#if change === 'postponed'}{t('find.originally')}{/if}
       {date(startsAt, zone, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' })},
       <Exact text={time(startsAt, zone)} />
     </p>
     <!-- The no-break space keeps the row's height while the order loads. -->
     <p class="small">
       {#if reference}
-        {#if status}{tell(`find.${status}`)} ·{:else if tickets}{tell(
+        {#if status}{t(`find.${status}`)} ·{:else if tickets}{t(
             booking.package ? 'find.season_tickets' : 'find.tickets',
             { n: tickets },
           )} ·{/if}
-        {tell('find.reference')}
+        {t('find.reference')}
         <strong><Exact text={reference} /></strong>
-      {:else if booking.received}{tell('find.received')}
+      {:else if booking.received}{t('find.received')}
       {:else}&nbsp;{/if}
     </p>
   </div>

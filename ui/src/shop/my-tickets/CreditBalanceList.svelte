@@ -6,7 +6,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { creditOf } from '$shop/payments/credit';
-  import { tell } from 'texts:tickets';
+  import { t } from 'texts:tickets';
 
   let { sources }: { sources: Pick<Schemas['Order'], 'credit' | 'organization'>[] } = $props();
 </script>
@@ -15,15 +15,15 @@
 {#each creditOf(sources) as { id, code, balance, organization } (id)}
   <details class="note good" data-credit>
     <summary>
-      <strong><Filled text={tell('credit.has')} sum={money(balance)} /></strong>
+      <strong><Filled text={t('credit.has')} sum={money(balance)} /></strong>
       <span class="small">
         {#if !meta('house').length}
           {#await brandOf(organization) then house}{house ? `${house.name}.` : ''}{/await}
         {/if}
-        {tell('credit.lasts')} <u>{tell('credit.use')}</u>
+        {t('credit.lasts')} <u>{t('credit.use')}</u>
       </span>
     </summary>
-    <p class="small">{tell('credit.how')} <strong class="num"><Exact text={code} /></strong></p>
+    <p class="small">{t('credit.how')} <strong class="num"><Exact text={code} /></strong></p>
   </details>
 {/each}
 

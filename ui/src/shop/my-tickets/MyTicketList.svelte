@@ -16,7 +16,7 @@
   import CreditBalanceList from './CreditBalanceList.svelte';
   import { keepOwnOrders, keptOwnOrders, readOwnOrders } from './own-orders';
   import { allReceived, loadReceived } from './received-tickets';
-  import { tell } from 'texts:tickets';
+  import { t } from 'texts:tickets';
 
   /** The list waits for a `session` that is being checked. With `showsCodes`, each coming show is a card with its tickets. */
   let { session, showsCodes = false }: { session?: Promise<Session>; showsCodes?: boolean } = $props();
@@ -136,7 +136,7 @@
 
 {#snippet list(group: Group, bookings: Booking[])}
   <section data-group={group}>
-    <h2>{tell(`find.${group}`)}</h2>
+    <h2>{t(`find.${group}`)}</h2>
     <ol class="plain">
       {#each bookings as booking (booking.key)}
         {#if showsCodes && group === 'upcoming' && booking.tickets && !booking.hasChoice}
@@ -151,7 +151,7 @@
   {#if work.problem}<ProblemBox problem={work.problem} retry={load} />{/if}
   <CreditBalanceList sources={[...orders, ...records]} />
   {#if upcoming}{@render list('upcoming', upcoming)}
-  {:else if !groups.length && emptyText}<p class="dim">{tell(emptyText)}</p>{/if}
+  {:else if !groups.length && emptyText}<p class="dim">{t(emptyText)}</p>{/if}
   <!-- These follow the coming shows, so that tonight's code stays on the first screen. -->
   {#if records.length || memberToken()}
     {#await import('./RenewalsAndMemberCards.svelte') then { default: Belongings }}

@@ -2,11 +2,10 @@
 <script lang="ts">
   import DataDownloadButton from '$shop/account/DataDownloadButton.svelte';
   import { signOut } from '$shop/account/forget-customer';
-  import { say } from '$lib/i18n/words.svelte';
   import CustomerRecordList from '$shop/marketing/CustomerRecordList.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
-  import { tell } from 'texts:account';
+  import { t } from 'texts:account';
 
   let { email, hasAccount }: { email: string; hasAccount: boolean } = $props();
   const work = new Work();
@@ -20,18 +19,18 @@
 </script>
 
 <section class="panel stack" data-signed-in>
-  <h2>{tell('account.as')} <span translate="no">{email}</span></h2>
+  <h2>{t('account.as')} <span translate="no">{email}</span></h2>
   <div class="row">
     <button class="button" type="button" disabled={work.busy} onclick={() => work.do(leave)}>
-      {tell('account.out')}
+      {t('account.out')}
     </button>
-    {#if hasAccount}<a href="/account">{say('account')}</a>{/if}
+    {#if hasAccount}<a href="/account">{t('account')}</a>{/if}
   </div>
-  <p class="small dim">{tell('account.out.more')}</p>
+  <p class="small dim">{t('account.out.more')}</p>
   {#if work.problem}<ProblemBox problem={work.problem} />{/if}
 </section>
 <details bind:open={showsRecords}>
-  <summary>{tell('account.records')}</summary>
+  <summary>{t('account.records')}</summary>
   {#if showsRecords}<div class="stack"><CustomerRecordList /></div>{/if}
 </details>
 <div><DataDownloadButton /></div>

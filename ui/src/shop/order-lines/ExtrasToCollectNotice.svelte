@@ -3,7 +3,7 @@
   import type { Schemas } from '$lib/api/client';
   import { lineName } from '$domain/order-lines/lines';
   import { toCollect } from '$domain/order-lines/line-status';
-  import { tell } from 'texts:lines';
+  import { t } from 'texts:lines';
 
   let { order, showtime }: { order: Schemas['Order']; showtime: string } = $props();
   const extras = $derived(toCollect(order, showtime).map(lineName));
@@ -11,7 +11,7 @@
 
 {#if extras.length}
   <p class="small" data-to-collect>
-    <strong>{tell('lines.to_collect')}</strong>
+    <strong>{t('lines.to_collect')}</strong>
     {#each extras as extra, n (n)}<br />{extra}{/each}
   </p>
 {/if}

@@ -13,7 +13,9 @@
 <div class="wrap stack">
   <h1 class="no-print">{lineName(line)}</h1>
   {#if url}
-    {#await import('$shop/memberships/BoughtGiftMembership.svelte') then { default: BoughtGift }}<BoughtGift {url} />{/await}
+    {#await import('$shop/memberships/BoughtGiftMembership.svelte') then { default: BoughtGift }}<BoughtGift
+        {url}
+      />{/await}
   {:else}<Voucher value={line.price} message={line.gift?.message ?? ''} code={line.gift?.code ?? undefined} />{/if}
   <p class="row no-print">
     <button class="button main" type="button" onclick={() => print()}>{tell('gift.print')}</button>

@@ -7,7 +7,7 @@
   import OrderLineList from '$domain/order-lines/OrderLineList.svelte';
   import { statusOf } from '$domain/order-lines/line-status';
   import { headingOf } from '$domain/order-lines/line-title';
-  import { tell } from 'texts:lines';
+  import { t } from 'texts:lines';
 
   let { open, order }: { open: OpenOrder; order: Schemas['Order'] } = $props();
   const withdrawal = $derived(giftLineOf(order)?.gift?.withdrawal);
@@ -21,12 +21,17 @@
     open.hasSeveral || !order.items.length ? open.titleOf(open.showtimes[id]) : '';
 </script>
 
-<h2 class="rule" id="lines" tabindex="-1">{isDonation ? tell('lines.donation') : headingOf(order)}</h2>
-<OrderLineList isForBuyer {order} {performanceOf} linkTo={(addition) => orderLink(addition.order, addition.token ?? '')} />
-{#if hasOpenExtras}<p class="small dim">{tell('lines.collect')}</p>{/if}
+<h2 class="rule" id="lines" tabindex="-1">{isDonation ? t('lines.donation') : headingOf(order)}</h2>
+<OrderLineList
+  isForBuyer
+  {order}
+  {performanceOf}
+  linkTo={(addition) => orderLink(addition.order, addition.token ?? '')}
+/>
+{#if hasOpenExtras}<p class="small dim">{t('lines.collect')}</p>{/if}
 {#if printableGift(order)}
   <p class="no-print">
-    <a class="button" href="/o/{order.id}?voucher{open.token && `#${open.token}`}">{tell('lines.print')}</a>
+    <a class="button" href="/o/{order.id}?voucher{open.token && `#${open.token}`}">{t('lines.print')}</a>
   </p>
 {/if}
 {#if withdrawal}

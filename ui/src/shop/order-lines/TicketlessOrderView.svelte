@@ -3,14 +3,13 @@
   import type { Snippet } from 'svelte';
   import type { Schemas } from '$lib/api/client';
   import { ofOrder } from '$lib/api/kept';
-  import { say } from 'texts:order';
   import OrderReceiptSection from '$shop/orders/OrderReceiptSection.svelte';
   import type { OpenOrder } from '$shop/orders/open-order.svelte';
   import { orderLink } from '$shop/my-tickets/bookings';
   import { wear } from '$lib/components/brand.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import OrderLinesSection from './OrderLinesSection.svelte';
-  import { tell } from 'texts:lines';
+  import { t } from 'texts:lines+order';
 
   type Order = Schemas['Order'];
   type Props = {
@@ -29,13 +28,13 @@
 <section class="paper">
   <div class="wrap">
     <h1 data-state={order.state}>{heading}</h1>
-    <p class="say" data-reference><Filled text={say('order.reference')} reference={order.booking_reference} /></p>
+    <p class="say" data-reference><Filled text={t('order.reference')} reference={order.booking_reference} /></p>
   </div>
 </section>
 <div class="wrap body">
   {@render progress(order, '')}
   <OrderLinesSection {open} {order} />
-  {#if tickets}<p><a class="button" href={tickets}>{tell('lines.tickets')}</a></p>{/if}
+  {#if tickets}<p><a class="button" href={tickets}>{t('lines.tickets')}</a></p>{/if}
   {@render refunds(order)}
   <OrderReceiptSection {open} {order} isFolded={false} />
 </div>

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { LostReason } from '$lib/api/problem';
   import { brand, ofHouse, wear } from '$lib/components/brand.svelte';
-  import { word } from 'texts:lost-order';
+  import { t } from 'texts:lost-order';
 
   let { reason, organization }: { reason: LostReason; organization: string | undefined } = $props();
   const house = $derived(brand());
@@ -13,15 +13,15 @@
   });
 </script>
 
-<h1 data-lost={reason}>{word(`missing.${reason}`)}</h1>
-<p class="say">{word(`missing.${reason}.more`)}</p>
-<p>{word(`missing.${reason}.next`)}</p>
-<h2 class="rule">{house ? word('missing.contact.named', { name: house.name }) : word('missing.contact')}</h2>
-<p>{word('missing.contact.more')}</p>
+<h1 data-lost={reason}>{t(`missing.${reason}`)}</h1>
+<p class="say">{t(`missing.${reason}.more`)}</p>
+<p>{t(`missing.${reason}.next`)}</p>
+<h2 class="rule">{house ? t('missing.contact.named', { name: house.name }) : t('missing.contact')}</h2>
+<p>{t('missing.contact.more')}</p>
 <p class="row">
   {#if house?.email}<a class="button" href="mailto:{house.email}">{house.email}</a>{/if}
   {#if phone}<a class="button" href="tel:{phone.replace(/\(0\)|[^\d+]/g, '')}">{phone}</a>{/if}
-  <a href="/legal{ofHouse()}">{word('missing.contact.details')}</a>
+  <a href="/legal{ofHouse()}">{t('missing.contact.details')}</a>
 </p>
 
 <style>

@@ -7,7 +7,7 @@
   import type { Obstacle } from '$shop/basket/refill-obstacles';
   import type { BasketItem } from '$shop/basket/store.svelte';
   import { list, localZone as ownZone, money, time } from '$lib/i18n/format';
-  import { say } from 'texts:order';
+  import { t } from 'texts:order';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
@@ -51,7 +51,7 @@
   let question: HTMLElement | undefined = $state();
   let ending: HTMLElement | undefined = $state();
   const reasons = $derived(
-    [...new Set(obstacles.map(({ reason, title }) => say(`order.obstacle.${reason}`, { title })))].join(' '),
+    [...new Set(obstacles.map(({ reason, title }) => t(`order.obstacle.${reason}`, { title })))].join(' '),
   );
   /** An order that has ended has nothing to lose, so it is put back if any part of it can be. */
   const isBlocked = $derived(
@@ -113,21 +113,21 @@
 {#snippet payLink()}
   {#if payment?.page}
     <a class="button main" href={payment.page}>
-      <span><Filled text={say(payment.declined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} /></span>
+      <span><Filled text={t(payment.declined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} /></span>
     </a>
   {/if}
 {/snippet}
 {#snippet warning(textId: string, close: () => void)}
   {@const canChange = basketLink && mayChange}
-  <p id={textId}>{say('order.soon')} {canChange ? say('order.soon.change') : ''}</p>
+  <p id={textId}>{t('order.soon')} {canChange ? t('order.soon.change') : ''}</p>
   <div class="row">
     {@render payLink()}
     {#if canChange}
       <button class="button" type="button" disabled={work.busy} onclick={() => (close(), change())}>
-        {say('order.change.basket')}
+        {t('order.change.basket')}
       </button>
     {/if}
-    <button class="button quiet" type="button" onclick={close}>{say('order.soon.close')}</button>
+    <button class="button quiet" type="button" onclick={close}>{t('order.soon.close')}</button>
   </div>
 {/snippet}
 
@@ -139,17 +139,17 @@
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
 {#if isPending && isBlocked && !isConfirming}
   <div class="note warn seen" role="alert" tabindex="-1" bind:this={question}>
-    <h2>{say('order.unchanged')}</h2>
-    <p>{reasons} {say('order.unchanged.more')}</p>
+    <h2>{t('order.unchanged')}</h2>
+    <p>{reasons} {t('order.unchanged.more')}</p>
   </div>
 {:else if rivals.length && (isPending || hasEnded)}
   <div class="note warn seen" role="alert" tabindex="-1" bind:this={question}>
-    <h2>{say('order.rivals', { titles: list(rivals.map(({ title }) => title)) })}</h2>
-    <p>{say('order.rivals.more')}</p>
+    <h2>{t('order.rivals', { titles: list(rivals.map(({ title }) => title)) })}</h2>
+    <p>{t('order.rivals.more')}</p>
     <p class="row">
       {#each ['order', 'basket'] as const as keeping (keeping)}
         <button class="button" type="button" disabled={work.busy} onclick={() => backToBasket(keeping)}>
-          {say(`order.rivals.${keeping}`)}
+          {t(`order.rivals.${keeping}`)}
         </button>
       {/each}
     </p>
@@ -157,7 +157,7 @@
 {/if}
 {#if paying}<paying.Returning {order} /><paying.Withheld {order} />{/if}
 {#if order.state === 'pending' && new URLSearchParams(here.query).has('repriced')}
-  <p class="note bad" role="alert">{say('order.repriced')}</p>
+  <p class="note bad" role="alert">{t('order.repriced')}</p>
 {/if}
 {#if paying && order.state === 'pending' && order.transfer}
   <paying.Awaited
@@ -172,28 +172,28 @@
   <div class="note {payment?.declined ? 'bad' : 'warn'}" role="status">
     {#if isConfirming}
       <p>
-        {ofGift?.tell('gift.confirming') ?? onlyLines?.tell('lines.order.confirming') ?? say('order.confirming.more')}
+        {ofGift?.tell('gift.confirming') ?? onlyLines?.tell('lines.order.confirming') ?? t('order.confirming.more')}
       </p>
     {:else if payment?.page}
       <p>
         {payment.declined
-          ? say('order.declined.more')
-          : (ofGift?.tell('gift.unpaid') ?? onlyLines?.tell('lines.order.unpaid') ?? say('order.unpaid.more'))}
-        {#if payment.pays_until}<Filled text={say('order.until')} time={time(payment.pays_until, ownZone)} />{/if}
+          ? t('order.declined.more')
+          : (ofGift?.tell('gift.unpaid') ?? onlyLines?.tell('lines.order.unpaid') ?? t('order.unpaid.more'))}
+        {#if payment.pays_until}<Filled text={t('order.until')} time={time(payment.pays_until, ownZone)} />{/if}
       </p>
-      {#if order.buyer.email}<p>{say('order.unpaid.email', { email: order.buyer.email })}</p>{/if}
+      {#if order.buyer.email}<p>{t('order.unpaid.email', { email: order.buyer.email })}</p>{/if}
       <p class="row">
         {@render payLink()}
         {#if basketLink}
           <button class="button" type="button" disabled={work.busy} onclick={change}>
-            {say('order.change.basket')}
+            {t('order.change.basket')}
           </button>
         {/if}
-        <button class="button" type="button" disabled={work.busy} onclick={cancel}>{say('order.giveup')}</button>
+        <button class="button" type="button" disabled={work.busy} onclick={cancel}>{t('order.giveup')}</button>
       </p>
     {:else}
-      <h2>{say('order.asking')}</h2>
-      <p>{say('order.asking.more')}</p>
+      <h2>{t('order.asking')}</h2>
+      <p>{t('order.asking.more')}</p>
     {/if}
   </div>
 {:else if order.state === 'failed' || order.state === 'cancelled'}
@@ -202,17 +202,17 @@
   <div class="seen" tabindex="-1" data-ending bind:this={ending}>
     <p role="alert">
       {#if order.history.some(({ step }) => step === 'lapsed') && !order.transfer}<strong>
-          {say('order.lapsed')}.
+          {t('order.lapsed')}.
         </strong>{/if}
-      {onlyLines?.tell('lines.order.ended') ?? paying?.endOf(order) ?? say(more)}
+      {onlyLines?.tell('lines.order.ended') ?? paying?.endOf(order) ?? t(more)}
       {reasons}
     </p>
     {#if !onlyLines}<p class="row">
         {#if offersRefill}
-          <button class="button main" type="button" disabled={work.busy} onclick={change}>{say('order.refill')}</button>
+          <button class="button main" type="button" disabled={work.busy} onclick={change}>{t('order.refill')}</button>
         {/if}
         <a class="button" class:main={!offersRefill} href={renewal ? renewalLink(renewal.code) : again}>
-          {say(renewal ? 'back.renewal' : 'choose.again')}
+          {t(renewal ? 'back.renewal' : 'choose.again')}
         </a>
       </p>{/if}
   </div>

@@ -4,11 +4,10 @@
   import { priceOf } from '$domain/basket/tickets';
   import { money } from '$lib/i18n/format';
   import { sayIf } from '$lib/i18n/words.svelte';
-  import { say } from 'texts:order';
   import { hasOnlyLines, receiptLines } from '$domain/order-lines/lines';
   import Filled from '$lib/components/Filled.svelte';
   import Receipt from '$domain/orders/Receipt.svelte';
-  import { tell } from 'texts:tickets';
+  import { t } from 'texts:order+tickets';
   import AfterRefundsTable from '$domain/orders/AfterRefundsTable.svelte';
   import type { OpenOrder } from './open-order.svelte';
 
@@ -37,17 +36,17 @@
   function explain(ticket: Schemas['PricedTicket']): string {
     const hasExtras = ticket.fees.amount || ticket.tax?.amount;
     const key = ticket.discount?.amount ? (hasExtras ? 'both' : 'discount') : hasExtras ? 'fees' : undefined;
-    const paid = key && tell(`price.${key}`, { sum: money(priceOf(ticket)) });
+    const paid = key && t(`price.${key}`, { sum: money(priceOf(ticket)) });
     return [sayIf(`benefit.${ticket.member_benefit}`), paid].filter(Boolean).join(' · ');
   }
 </script>
 
 {#snippet receipt()}<Receipt {groups} {lines} receipt={order.receipt} {total} {explain} />{/snippet}
 
-<h2 class="rule">{say(isUnpaid ? 'receipt' : 'receipt.paid')}</h2>
+<h2 class="rule">{t(isUnpaid ? 'receipt' : 'receipt.paid')}</h2>
 {#if isFolded}
   <details>
-    <summary><span><Filled text={say('order.receipt.all')} total={money(total)} /></span></summary>
+    <summary><span><Filled text={t('order.receipt.all')} total={money(total)} /></span></summary>
     {@render receipt()}
   </details>
 {:else}{@render receipt()}{/if}

@@ -2,11 +2,10 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { date, dayShort, money, time } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import { refundedLines } from '$domain/order-lines/lines';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
-  import { tell } from 'texts:tickets';
+  import { t } from 'texts:tickets';
   import type { OpenOrder } from './open-order.svelte';
   import { groupRefunds } from './refunds';
 
@@ -16,17 +15,17 @@
   const heading = $derived.by(() => {
     if (open.lines && order.refunds.every(({ donated }) => donated)) return open.lines.tell('lines.donation');
     if (paying?.isOnlyDeducted(order)) return paying.tell('heading.deducted');
-    return paying?.isOnlyCredited(order.refunds) ? paying.tell('heading.credit') : say('refunds');
+    return paying?.isOnlyCredited(order.refunds) ? paying.tell('heading.credit') : t('refunds');
   });
 
   function reasonOf({ exchange, resale, tickets, lines }: Refund): string {
     if (changes && (exchange || resale)) return changes.tell(resale ? 'resale.refund' : 'change.refund');
-    const places = tickets.length ? [say('places.n', { n: tickets.length })] : [];
+    const places = tickets.length ? [t('places.n', { n: tickets.length })] : [];
     return [...places, ...refundedLines(order, lines).map(({ name }) => name)].join(' · ');
   }
   function stateOf({ state, to_pay_out }: Refund): string {
     if (paying && to_pay_out && order.payments[0]?.method === 'transfer') return paying.tell('refund.bank');
-    return say(`refund.${to_pay_out ? 'desk' : state}` as 'refund.done');
+    return t(`refund.${to_pay_out ? 'desk' : state}` as 'refund.done');
   }
   const paidBack = (refund: Refund) => paying?.paidBack(refund) ?? refund.amount;
   const countAmounts = (parts: Refund[]) =>
@@ -44,9 +43,9 @@
           <div><strong>{title}</strong><br />{dayShort(at, zone)}, <Exact text={time(at, zone)} /></div>
         {/each}
         <div class="small dim">
-          {[tell('refund.on', { day: askedOn }), reasonOf(first)].filter(Boolean).join(' · ')}
+          {[t('refund.on', { day: askedOn }), reasonOf(first)].filter(Boolean).join(' · ')}
         </div>
-        {#if isSplit}<div><strong><Filled text={tell('refund.total')} sum={money(total)} /></strong></div>{/if}
+        {#if isSplit}<div><strong><Filled text={t('refund.total')} sum={money(total)} /></strong></div>{/if}
         <div class:parts={isSplit}>
           {#each parts as refund (refund.id)}
             {#if refund.donated}
@@ -64,7 +63,7 @@
             {/if}
             {#if paying}<paying.Credited {order} {refund} />{/if}
             {#if refund.ended_saving}
-              <div class="small"><Filled text={tell('refund.ended_saving')} sum={money(refund.ended_saving)} /></div>
+              <div class="small"><Filled text={t('refund.ended_saving')} sum={money(refund.ended_saving)} /></div>
             {/if}
           {/each}
         </div>

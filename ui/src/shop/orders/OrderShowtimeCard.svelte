@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { Schemas } from '$lib/api/client';
   import { date, time } from '$lib/i18n/format';
-  import { say } from 'texts:order';
+  import { t } from 'texts:order';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { paperColours } from '$lib/components/paper.svelte';
@@ -57,7 +57,7 @@
         <p class="small">
           <strong>{date(showtime.starts_at, zone, DAY)}, <Exact text={time(showtime.starts_at, zone)} /></strong>
           {#if venue}<br />{venue.name}{/if}
-          {#if showtime.doors_at}<br /><Filled text={say('doors.open')} time={time(showtime.doors_at, zone)} />{/if}
+          {#if showtime.doors_at}<br /><Filled text={t('doors.open')} time={time(showtime.doors_at, zone)} />{/if}
         </p>
         {@render about?.()}
       </div>
@@ -65,7 +65,7 @@
     <div class="stub">
       {#if tickets.length > UNFOLDED_MAX}
         <details bind:open={isUnfolded}>
-          <summary>{say('order.tickets.all', { n: tickets.length })}</summary>
+          <summary>{t('order.tickets.all', { n: tickets.length })}</summary>
           {#if isUnfolded}<TicketCodeCarousel {open} {showtime} tickets={sorted} />{/if}
         </details>
       {:else}<TicketCodeCarousel {open} {showtime} tickets={sorted} />{/if}

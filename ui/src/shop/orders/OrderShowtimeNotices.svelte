@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { date, day, money, time } from '$lib/i18n/format';
-  import { say } from 'texts:order';
+  import { t } from 'texts:order';
   import Filled from '$lib/components/Filled.svelte';
   import type { OpenOrder } from './open-order.svelte';
 
@@ -14,12 +14,12 @@
 {#snippet offer(instead: Schemas['Money'] | undefined)}
   {#if instead && paying && order?.unpaid}
     <p>{paying.tell('deducting.moved')} <paying.InvoiceEffect amount={instead} unpaid={order.unpaid} /></p>
-  {:else if instead}<p><Filled text={say('moved.choice')} sum={money(instead)} /></p>{/if}
+  {:else if instead}<p><Filled text={t('moved.choice')} sum={money(instead)} /></p>{/if}
 {/snippet}
 
 {#if keptAt}
   {@const when = `${date(keptAt, zone, { day: 'numeric', month: 'short' })}, ${time(keptAt, zone)}`}
-  <div class="note" role="status"><p><Filled text={say('order.kept')} {when} /></p></div>
+  <div class="note" role="status"><p><Filled text={t('order.kept')} {when} /></p></div>
 {/if}
 {#each open.performances as showtime (showtime.id)}
   {@const { id, state, reason, moved_from: from } = showtime}
@@ -27,14 +27,14 @@
   {#if from}
     <div class="note warn" data-moved>
       {#if open.hasSeveral}<p>{open.titleOf(showtime)}</p>{/if}
-      <h2><Filled text={say('moved')} from="{day(from, zone)}, {time(from, zone)}" /></h2>
+      <h2><Filled text={t('moved')} from="{day(from, zone)}, {time(from, zone)}" /></h2>
       {@render offer(open.instead[id])}
     </div>
   {/if}
   {#if state === 'cancelled' || state === 'postponed'}
     <div class="note warn" data-notice={id}>
       {#if open.hasSeveral}<p>{open.titleOf(showtime)}</p>{/if}
-      <h2>{say(`state.${state}`)}</h2>
+      <h2>{t(`state.${state}`)}</h2>
       {#if reason}<p>{reason}</p>{/if}
       {#if order && changes && options && open.allows('choice', showtime)}
         <changes.Choice

@@ -3,12 +3,11 @@
   import { untrack } from 'svelte';
   import { meta, type Schemas } from '$lib/api/client';
   import { now } from '$lib/api/now.svelte';
-  import { say } from 'texts:order';
   import { copy } from '$lib/components/copy';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { here } from '$lib/navigation/router.svelte';
   import { orderLink } from '$shop/my-tickets/bookings';
-  import { tell } from 'texts:tickets';
+  import { t } from 'texts:order+tickets';
   import OrderReceiptSection from './OrderReceiptSection.svelte';
   import { packagesIn } from '$domain/orders/items';
   import type { OpenOrder } from './open-order.svelte';
@@ -64,7 +63,7 @@
   async function share(): Promise<void> {
     const link = location.origin + orderLink(order.id, token);
     isCopied = await copy(link);
-    if (!isCopied) prompt(say('link.copy'), link);
+    if (!isCopied) prompt(t('link.copy'), link);
   }
 </script>
 
@@ -96,7 +95,7 @@
       <OrderShowtimeCard {open} {showtime} {tickets}>
         {#snippet about()}
           {#if open.hasSeveral && (showtime.state === 'cancelled' || showtime.state === 'postponed')}
-            <p><span class="tag warn">{tell(`find.show.${showtime.state}`)}</span></p>
+            <p><span class="tag warn">{t(`find.show.${showtime.state}`)}</span></p>
           {/if}
         {/snippet}
         <ShowtimeTicketButtons {open} {order} {showtime} {onrefunded} />
@@ -110,8 +109,8 @@
 <VenueDirectionsSection {open} />
 {#if token}
   <div class="link no-print">
-    <button class="button small" type="button" onclick={share}>{say(isCopied ? 'link.copied' : 'link.copy')}</button>
-    <p class="small dim">{say('link.more')}</p>
+    <button class="button small" type="button" onclick={share}>{t(isCopied ? 'link.copied' : 'link.copy')}</button>
+    <p class="small dim">{t('link.more')}</p>
   </div>
 {/if}
 {#if valid.length && token && !keptAt && meta('push').length}

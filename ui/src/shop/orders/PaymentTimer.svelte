@@ -5,7 +5,7 @@
   import { cluster } from '$lib/api/clock';
   import type { TimedBasket } from '$domain/basket/hold-deadlines';
   import BasketTimer from '$shop/basket/BasketTimer.svelte';
-  import { say } from 'texts:order';
+  import { t } from 'texts:order';
 
   type Props = {
     order: Schemas['Order'];
@@ -27,4 +27,4 @@
   };
 </script>
 
-<BasketTimer {basket} {warning} label={say('order.timer')} />
+<BasketTimer {basket} {warning} label={t('order.timer')} />

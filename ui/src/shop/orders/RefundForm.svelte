@@ -4,7 +4,6 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { Preview } from '$lib/api/refunds.svelte';
   import { money } from '$lib/i18n/format';
-  import { say } from 'texts:order';
   import { showsLines } from '$domain/order-lines/lines';
   import { Offers } from '$shop/order-lines/offers.svelte';
   import Exact from '$lib/components/Exact.svelte';
@@ -14,7 +13,7 @@
   import { seatNotes } from '$domain/showtimes/rows';
   import { pricesOf } from '$domain/orders/items';
   import { losesSpace, mayDonate } from './refunds';
-  import { tell } from 'texts:refund';
+  import { t } from 'texts:order+refund';
 
   type Ticket = Schemas['Ticket'];
   type Props = {
@@ -47,10 +46,10 @@
   /** Tickets that have not been paid for are given back, not refunded. */
   const invoiced = $derived(order.unpaid ? paying : undefined);
   const action = $derived.by(() => {
-    if (!chosen.length) return invoiced?.tell('unpaid.return') ?? tell('return.none');
-    if (isDonation) return tell('return.donation', { n: chosen.length });
-    if (preset && asGift) return tell('return.credit', { n: chosen.length });
-    return invoiced?.tell('unpaid.return.do', { n: chosen.length }) ?? tell('return.do', { n: chosen.length });
+    if (!chosen.length) return invoiced?.tell('unpaid.return') ?? t('return.none');
+    if (isDonation) return t('return.donation', { n: chosen.length });
+    if (preset && asGift) return t('return.credit', { n: chosen.length });
+    return invoiced?.tell('unpaid.return.do', { n: chosen.length }) ?? t('return.do', { n: chosen.length });
   });
   const problem = $derived.by(() => {
     const refused = work.problem ?? preview.problem;
@@ -84,7 +83,7 @@
 <fieldset class="note stack no-print" aria-labelledby="refund-title">
   <h2 id="refund-title" tabindex="-1" bind:this={heading}>
     {invoiced?.tell('unpaid.return.which') ??
-      tell(preset && preset !== 'refund' ? `return.${preset}.which` : 'return.which')}
+      t(preset && preset !== 'refund' ? `return.${preset}.which` : 'return.which')}
   </h2>
   {#each tickets as ticket (ticket.id)}
     {@const price = prices.get(ticket.id)}
@@ -97,26 +96,26 @@
         <span class="small dim">
           <Exact text={[typeOf?.(ticket), price && money(price)].filter(Boolean).join(' · ')} />
         </span>
-        {#if ticket.holder}<br /><span class="small">{say('ticket.passed', { name: ticket.holder.name })}</span>{/if}
+        {#if ticket.holder}<br /><span class="small">{t('ticket.passed', { name: ticket.holder.name })}</span>{/if}
       </span>
     </label>
   {/each}
   <div role="status">
     {#each chosen as { id, holder } (id)}
-      {#if holder}<p class="note warn small">{tell('return.transferred', { name: holder.name })}</p>{/if}
+      {#if holder}<p class="note warn small">{t('return.transferred', { name: holder.name })}</p>{/if}
     {/each}
-    {#if !problem && losesSpace(order, chosen)}<p class="note warn small">{tell('return.space')}</p>{/if}
+    {#if !problem && losesSpace(order, chosen)}<p class="note warn small">{t('return.space')}</p>{/if}
     <p class="small">
       {#if invoiced && order.unpaid}
         {losesFees ? invoiced.tell('deducting.fees') : ''}
         {#if preview.amount}<invoiced.InvoiceEffect amount={preview.amount} unpaid={order.unpaid} />{/if}
       {:else}
         {#if preview.amount && preview.deducted}
-          <Filled text={tell('return.charged_back')} sum={money({ ...preview.amount, amount: preview.deducted })} />
-        {:else if !isDonation && !problem}{tell(losesFees ? 'return.fees' : 'return.all')}{/if}
+          <Filled text={t('return.charged_back')} sum={money({ ...preview.amount, amount: preview.deducted })} />
+        {:else if !isDonation && !problem}{t(losesFees ? 'return.fees' : 'return.all')}{/if}
         {#if preview.amount}<strong data-preview>
             <Filled
-              text={tell(isDonation ? 'return.donation.sum' : asGift ? 'return.credit.sum' : 'return.sum')}
+              text={t(isDonation ? 'return.donation.sum' : asGift ? 'return.credit.sum' : 'return.sum')}
               sum={money({ ...preview.amount, amount: preview.amount.amount - preview.deducted })}
             />
           </strong>{/if}
@@ -132,17 +131,17 @@
     {#if !preset}
       <label class="check">
         <input type="checkbox" bind:checked={asGift} onchange={() => (fund = undefined)} />
-        {tell('return.gift')}
+        {t('return.gift')}
       </label>
     {/if}
     {#each offers.funds ?? [] as { id, name } (id)}
       <label class="check">
         <input type="checkbox" bind:checked={() => fund === id, (isTicked) => donateTo(isTicked ? id : undefined)} />
-        {tell('return.donate', { fund: name })}
+        {t('return.donate', { fund: name })}
       </label>
     {/each}
-    {#if fund}<p class="small">{tell('return.donate.more')}</p>
-    {:else if asGift && preview.deducted !== preview.amount?.amount}<p class="small">{tell('return.gift.more')}</p>
+    {#if fund}<p class="small">{t('return.donate.more')}</p>
+    {:else if asGift && preview.deducted !== preview.amount?.amount}<p class="small">{t('return.gift.more')}</p>
     {:else if paying && order.payments.some(({ kind }) => kind === 'gift')}<p class="small">
         {paying.tell('return.first')}
       </p>{/if}
@@ -157,6 +156,6 @@
     >
       {action}
     </button>
-    <button class="button quiet" type="button" onclick={oncancel}>{say('return.not')}</button>
+    <button class="button quiet" type="button" onclick={oncancel}>{t('return.not')}</button>
   </p>
 </fieldset>

@@ -1,11 +1,10 @@
 <!-- What can be done with the tickets for one show, under its card. -->
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
-  import { say } from 'texts:order';
   import { save } from '$lib/components/download';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
-  import { tell } from 'texts:tickets';
+  import { t } from 'texts:order+tickets';
   import type { OpenOrder } from './open-order.svelte';
 
   type Order = Schemas['Order'];
@@ -25,7 +24,7 @@
   const usable = $derived(valid.filter((ticket) => open.isUsable(ticket)));
   const outside = $derived(usable.filter(({ inside_since }) => !inside_since));
   const returnable = $derived(valid.filter((ticket) => open.isReturnable(ticket)));
-  const refundLabel = $derived(paying && order.unpaid ? paying.tell('unpaid.return') : say('return'));
+  const refundLabel = $derived(paying && order.unpaid ? paying.tell('unpaid.return') : t('return'));
   const hasUsedUpExchanges = $derived(
     !open.allows('exchange', showtime, valid) &&
       valid.some(({ id }) => options?.[id]?.exchange_refused === 'too-many-exchanges'),
@@ -69,7 +68,7 @@
       disabled={work.busy}
       onclick={() => download('tickets', 'application/pdf', 'pdf')}
     >
-      {say('pdf')}
+      {t('pdf')}
     </button>
     <button
       class="button small"
@@ -77,10 +76,10 @@
       disabled={work.busy}
       onclick={() => download('calendar.ics', 'text/calendar', 'ics')}
     >
-      {say('calendar')}
+      {t('calendar')}
     </button>
   {/if}
-  {#if open.allowsExtras(showtime.id)}{@render opens('extras', tell('extras.add'))}{/if}
+  {#if open.allowsExtras(showtime.id)}{@render opens('extras', t('extras.add'))}{/if}
   {#if changes && open.allows('exchange', showtime, valid) && !open.allows('choice', showtime)}
     <a class="button small" href="/o/{order.id}?change={showtime.id}{open.token && `#${open.token}`}">
       {changes.tell(showtime.timed_entry ? 'change.open.slot' : 'change.open')}
@@ -133,7 +132,7 @@
       {#each outside.filter(({ holder }) => holder) as ticket (ticket.id)}
         {#await import('$shop/ticket-transfers/TicketTakeBackButton.svelte') then { default: TakeBack }}
           <div class="row small">
-            <span>{nameOf(ticket)}: {say('ticket.passed', { name: ticket.holder?.name ?? '' })}</span>
+            <span>{nameOf(ticket)}: {t('ticket.passed', { name: ticket.holder?.name ?? '' })}</span>
             <TakeBack {ticket} about={nameOf(ticket)} {headers} onchanged={() => open.load()} />
           </div>
         {/await}

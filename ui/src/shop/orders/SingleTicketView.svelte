@@ -1,7 +1,7 @@
 <!-- A single ticket, as large as the screen allows: for the door, and for somebody to whom it was passed on. -->
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
-  import { say } from 'texts:order';
+  import { t } from 'texts:order';
   import { save } from '$lib/components/download';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
@@ -42,13 +42,13 @@
 
 {#if !isTransferred}
   {#if lone && lone.id !== ticketId && usable.length}
-    <p class="note no-print" role="status">{say('ticket.replaced')}</p>
+    <p class="note no-print" role="status">{t('ticket.replaced')}</p>
   {/if}
   <div class="cards"><OrderShowtimeCard {open} {showtime} tickets={open.tickets} /></div>
   {#if work.problem}<ProblemBox problem={work.problem} />{/if}
   {#if lone && usable.length}
     <p class="no-print">
-      <button class="button" type="button" disabled={work.busy} onclick={() => download(lone.id)}>{say('pdf')}</button>
+      <button class="button" type="button" disabled={work.busy} onclick={() => download(lone.id)}>{t('pdf')}</button>
     </p>
     <VenueDirectionsSection {open} />
   {/if}
@@ -60,13 +60,13 @@
 {/if}
 {#if party.length > 1}
   <p class="row turn no-print">
-    {#if party[nth - 1]}<a class="button small" href="/t/{party[nth - 1]?.id}">{say('ticket.previous')}</a>{/if}
-    <span class="small">{say('ticket.nth', { nth: nth + 1, all: party.length })}</span>
-    {#if party[nth + 1]}<a class="button small" href="/t/{party[nth + 1]?.id}">{say('ticket.next')}</a>{/if}
+    {#if party[nth - 1]}<a class="button small" href="/t/{party[nth - 1]?.id}">{t('ticket.previous')}</a>{/if}
+    <span class="small">{t('ticket.nth', { nth: nth + 1, all: party.length })}</span>
+    {#if party[nth + 1]}<a class="button small" href="/t/{party[nth + 1]?.id}">{t('ticket.next')}</a>{/if}
   </p>
 {/if}
 {#if order}
-  <p><a href={orderLink(order.id, open.token, open.hasSeveral ? showtime.id : '')}>{say('back.order')}</a></p>
+  <p><a href={orderLink(order.id, open.token, open.hasSeveral ? showtime.id : '')}>{t('back.order')}</a></p>
 {/if}
 
 <style>

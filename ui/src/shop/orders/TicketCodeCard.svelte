@@ -3,7 +3,7 @@
   import type { Schemas } from '$lib/api/client';
   import { asAddress } from '$lib/api/pictures';
   import { day, time } from '$lib/i18n/format';
-  import { say } from 'texts:order';
+  import { t } from 'texts:order';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { inWords, seatNotes } from '$domain/showtimes/rows';
@@ -17,7 +17,7 @@
   const code = $derived(isUsable && open.codes[ticket.id]);
   const justIssued = $derived((open.order && open.changes?.justIssued(open.order)) ?? []);
   const isNew = $derived(justIssued.includes(ticket.id));
-  const about = $derived([open.typeOf(ticket), ticket.entrance && say('entrance', { name: ticket.entrance })]);
+  const about = $derived([open.typeOf(ticket), ticket.entrance && t('entrance', { name: ticket.entrance })]);
 </script>
 
 <div
@@ -30,7 +30,7 @@
 >
   <div class="words">
     <p class="seat">
-      <Exact text={seat ? `${seat.section}, ${say('seat.name', { row: seat.row, seat: seat.number })}` : label} />
+      <Exact text={seat ? `${seat.section}, ${t('seat.name', { row: seat.row, seat: seat.number })}` : label} />
     </p>
     {#if about.some(Boolean)}<p class="small dim">{about.filter(Boolean).join(' · ')}</p>{/if}
     {#if seat && seatNotes(seat)}<p class="notes">{seatNotes(seat)}</p>{/if}
@@ -40,25 +40,25 @@
       />
     </p>
     {#if ticket.state !== 'valid'}
-      <span class="tag warn">{say(ticket.exchanged ? 'ticket.exchanged' : 'ticket.void')}</span>
+      <span class="tag warn">{t(ticket.exchanged ? 'ticket.exchanged' : 'ticket.void')}</span>
     {:else if !isUsable}
-      <span class="tag warn">{say('ticket.no_entry')}</span>
+      <span class="tag warn">{t('ticket.no_entry')}</span>
     {:else if open.changes && justIssued.length && justIssued.length < open.tickets.length}
       <span class="tag no-print" class:ok={isNew}>
         {open.changes.tell(isNew ? 'change.ticket.new' : 'change.ticket.same')}
       </span>
     {/if}
     {#if ticket.inside_since}
-      <span class="tag ok"><Filled text={say('ticket.used')} time={time(ticket.inside_since, zone)} /></span>
+      <span class="tag ok"><Filled text={t('ticket.used')} time={time(ticket.inside_since, zone)} /></span>
     {/if}
-    {#if holder}<p class="small">{say('ticket.passed', { name: holder.name })}</p>{/if}
+    {#if holder}<p class="small">{t('ticket.passed', { name: holder.name })}</p>{/if}
   </div>
   <div class="code" class:blank={!code}>
-    {#if code}<img src={asAddress(code)} alt={say('ticket.code', { seat: inWords([label])[0] ?? '' })} />{/if}
-    <span>{say('ticket.number')} <strong class="num"><Exact text={ticket.number} /></strong></span>
+    {#if code}<img src={asAddress(code)} alt={t('ticket.code', { seat: inWords([label])[0] ?? '' })} />{/if}
+    <span>{t('ticket.number')} <strong class="num"><Exact text={ticket.number} /></strong></span>
   </div>
   {#if !open.ticketId && isUsable && !holder}
-    <a class="button quiet small no-print" href="/t/{ticket.id}">{say('ticket.full')}</a>
+    <a class="button quiet small no-print" href="/t/{ticket.id}">{t('ticket.full')}</a>
   {/if}
 </div>
 

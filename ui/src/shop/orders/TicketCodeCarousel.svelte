@@ -1,8 +1,7 @@
 <!-- The tickets for one show, side by side. Only one code is in view, so that a scanner reads the right one. -->
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
-  import { say } from 'texts:order';
-  import { tell } from 'texts:tickets';
+  import { t } from 'texts:order+tickets';
   import type { OpenOrder } from './open-order.svelte';
   import TicketCodeCard from './TicketCodeCard.svelte';
 
@@ -14,7 +13,7 @@
   const nth = $derived(Math.min(scrolledTo, last));
   const current = $derived(tickets[nth]);
   const wallets = $derived(open.keptAt ? undefined : open.house?.wallets);
-  const positionOf = (n: number) => say('ticket.nth', { nth: n + 1, all: tickets.length });
+  const positionOf = (n: number) => t('ticket.nth', { nth: n + 1, all: tickets.length });
   /** Chromium undoes any scrolling by a script while a swipe glides on, so a turn waits for the glide to end. */
   let isGliding = false;
   let isTurnWaiting = false;
@@ -58,16 +57,16 @@
 
 {#if last}
   <div class="turn no-print">
-    {@render arrow(-1, tell('card.previous'), 'm15 6-6 6 6 6')}
+    {@render arrow(-1, t('card.previous'), 'm15 6-6 6 6 6')}
     <span class="small num" aria-live="polite" data-position>{positionOf(nth)}</span>
-    {@render arrow(1, tell('card.next'), 'm9 6 6 6-6 6')}
+    {@render arrow(1, t('card.next'), 'm9 6 6 6-6 6')}
   </div>
 {/if}
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
 <div
   class="strip"
   role="group"
-  aria-label={say('places.n', { n: tickets.length })}
+  aria-label={t('places.n', { n: tickets.length })}
   tabindex={last ? 0 : undefined}
   bind:this={strip}
   {onscroll}

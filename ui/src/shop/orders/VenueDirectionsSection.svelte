@@ -1,6 +1,6 @@
 <!-- How to get to the venues of the tickets that still let somebody in. -->
 <script lang="ts">
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { addressLine } from '$lib/components/postal-address';
   import { directions } from '$shop/showtimes/directions';
   import type { OpenOrder } from './open-order.svelte';
@@ -16,7 +16,7 @@
 {#each venues as venue (venue.id)}
   <p>
     <strong>{venue.name}</strong><br />{addressLine(venue)}<br />
-    <a class="no-print" href={directions(venue)} rel="noreferrer">{say('map.link')}</a>
+    <a class="no-print" href={directions(venue)} rel="noreferrer">{t('map.link')}</a>
   </p>
 {/each}
 {#if venues.some(({ notes }) => notes)}

@@ -1,14 +1,14 @@
 // The heading of an order's page.
 import type { Schemas } from '$lib/api/client';
 import { now } from '$lib/api/now.svelte';
-import { say } from 'texts:order';
+import { t } from 'texts:order';
 import { isDonated } from '$domain/order-lines/lines';
 import type { OpenOrder } from './open-order.svelte';
 
 function whilePending(payment: Schemas['OrderPayment'] | undefined): string {
-  if (payment?.state === 'capturing' || payment?.state === 'captured') return say('order.confirming');
-  if (payment?.declined) return say('order.declined');
-  return say(payment?.state === 'lapsing' || payment?.state === 'voiding' ? 'order.lapsed' : 'order.unpaid');
+  if (payment?.state === 'capturing' || payment?.state === 'captured') return t('order.confirming');
+  if (payment?.declined) return t('order.declined');
+  return t(payment?.state === 'lapsing' || payment?.state === 'voiding' ? 'order.lapsed' : 'order.unpaid');
 }
 
 /** For so long after its payment, an order is greeted as new. */
@@ -35,10 +35,10 @@ export function headingOf(
   { order, paying, usable, lines, onlyLines, season, seasonTickets }: OpenOrder,
   headline: string | undefined,
 ): string {
-  if (!order) return say('order');
-  if (order.refunds.some(({ state }) => state === 'failed')) return say('order.refund_failed');
+  if (!order) return t('order');
+  if (order.refunds.some(({ state }) => state === 'failed')) return t('order.refund_failed');
   if (headline) return headline;
-  if (order.state === 'partly_refunded' && usable.length && !order.unpaid) return say('order.tickets.yours');
+  if (order.state === 'partly_refunded' && usable.length && !order.unpaid) return t('order.tickets.yours');
   if (lines && !usable.length && isDonated(order)) return lines.tell('lines.donated.thanks');
   if (season && !usable.length && seasonTickets.length && season.hasEnded(seasonTickets))
     return season.tell('season.ended.title');
@@ -46,7 +46,7 @@ export function headingOf(
   const ofPayment = paying?.headingOf(order);
   if (ofPayment) return ofPayment;
   if (order.state === 'pending') return whilePending(order.payments[0]);
-  if (order.state === 'paid' && !isJustPaid(order)) return say('order.tickets.yours');
+  if (order.state === 'paid' && !isJustPaid(order)) return t('order.tickets.yours');
   const isLate = order.state === 'failed' && order.history.some(({ step }) => step === 'lapsed');
-  return say(isLate ? 'order.late' : (`order.${order.state}` as 'order.paid'));
+  return t(isLate ? 'order.late' : (`order.${order.state}` as 'order.paid'));
 }

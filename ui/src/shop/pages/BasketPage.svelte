@@ -12,8 +12,7 @@
   import { adoptFromLink, basketItems, substitute } from '$shop/basket/store.svelte';
   import BasketTimer from '$shop/basket/BasketTimer.svelte';
   import { isEmpty, WANTED } from '$shop/basket/wanted-lines.svelte';
-  import { tell } from 'texts:basket';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:basket';
   import { home, wear } from '$lib/components/brand.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import Title from '$lib/components/Title.svelte';
@@ -123,19 +122,23 @@
     <div></div>
   </div>
 {:else}
-  <Title text={tell('basket.title')} />
+  <Title text={t('basket.title')} />
   <div>
-    {#if contents.timed.length}<BasketTimer basket={contents} mayWarn={isRenewed}><LapsedHoldsNotice lines={lapsed} /></BasketTimer>{/if}
+    {#if contents.timed.length}<BasketTimer basket={contents} mayWarn={isRenewed}>
+        <LapsedHoldsNotice lines={lapsed} />
+      </BasketTimer>{/if}
     <div class="wrap page columns">
       <div class="items">
-        <h1>{tell('basket.title')}</h1>
+        <h1>{t('basket.title')}</h1>
         {#if contents.isUnpayable && active.length}
-          {#await import('$shop/basket/BasketUnpayableNotice.svelte') then { default: Unpayable }}<Unpayable lines={active} />{/await}
+          {#await import('$shop/basket/BasketUnpayableNotice.svelte') then { default: Unpayable }}<Unpayable
+              lines={active}
+            />{/await}
         {/if}
         {#if contents.problem}<ProblemBox problem={contents.problem} retry={start} />{/if}
-        {#if contents.hasDeadLink}<p class="note warn">{tell('basket.dead')}</p>{/if}
+        {#if contents.hasDeadLink}<p class="note warn">{t('basket.dead')}</p>{/if}
         {#if lines.some(({ item }) => item.hold === substitute.hold)}
-          <p class="note warn" role="status">{tell('basket.substitute')}</p>
+          <p class="note warn" role="status">{t('basket.substitute')}</p>
         {/if}
         {#each lines as line (line)}<BasketShowtimeCard {line} {contents} />{/each}
         {#if elsewhere.length}
@@ -144,10 +147,10 @@
           {/await}
         {/if}
         {#if active.length}
-          <p class="another"><a class="button quiet small" href={home()}>{tell('basket.add')}</a></p>
+          <p class="another"><a class="button quiet small" href={home()}>{t('basket.add')}</a></p>
         {:else if contents.isLoaded}
-          {#if !lines.length}<p class="say">{tell('basket.empty')}</p>{/if}
-          <p><a class="button" class:main={!lines.length} href={home()}>{say('back.programme')}</a></p>
+          {#if !lines.length}<p class="say">{t('basket.empty')}</p>{/if}
+          <p><a class="button" class:main={!lines.length} href={home()}>{t('back.programme')}</a></p>
         {/if}
       </div>
       {#if active.length && organization && more}

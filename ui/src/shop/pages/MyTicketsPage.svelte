@@ -2,12 +2,11 @@
 <script lang="ts">
   import SignInLinkForm from '$domain/account/SignInLinkForm.svelte';
   import { checkSession } from '$shop/account/session';
-  import { say } from '$lib/i18n/words.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import Title from '$lib/components/Title.svelte';
   import { go, here } from '$lib/navigation/router.svelte';
   import MyTicketList from '$shop/my-tickets/MyTicketList.svelte';
-  import { tell } from 'texts:tickets';
+  import { t } from 'texts:tickets';
 
   let { id: _ }: { id: string } = $props();
   const token = $derived(/^#(usl_[\w-]*)/.exec(here.hash)?.[1]);
@@ -26,8 +25,8 @@
   }
 </script>
 
-<Title text={say('nav.find')} />
-<h1>{say('find.title')}</h1>
+<Title text={t('nav.find')} />
+<h1>{t('find.title')}</h1>
 {#if token}
   {#await import('$shop/account/SignInLinkLanding.svelte') then { default: FollowLink }}
     {#key token}<FollowLink {token} />{/key}
@@ -44,17 +43,17 @@
             />{:catch}{/await}
         {:else}
           <section class="panel">
-            <h2>{tell('find.mail')}</h2>
+            <h2>{t('find.mail')}</h2>
             <SignInLinkForm isMain />
           </section>
-          <p><a href="/account?next=/find">{tell('find.sign_in')}</a></p>
+          <p><a href="/account?next=/find">{t('find.sign_in')}</a></p>
         {/if}
       {/await}
       <details>
-        <summary>{tell('find.link')}</summary>
+        <summary>{t('find.link')}</summary>
         <form class="stack" onsubmit={open} novalidate>
           <div class="field">
-            <label for="link">{tell('find.link.label')}</label>
+            <label for="link">{t('find.link.label')}</label>
             <input
               id="link"
               type="url"
@@ -63,9 +62,9 @@
               aria-describedby={wrong ? 'link-wrong' : undefined}
               autocomplete="off"
             />
-            {#if wrong}<span class="wrong" id="link-wrong">{tell('find.wrong')}</span>{/if}
+            {#if wrong}<span class="wrong" id="link-wrong">{t('find.wrong')}</span>{/if}
           </div>
-          <button class="button">{tell('find.open')}</button>
+          <button class="button">{t('find.open')}</button>
         </form>
       </details>
     </div>

@@ -9,7 +9,7 @@
   import { lostReason } from '$lib/api/problem';
   import { localZone } from '$lib/i18n/format';
   import { hasMailServer } from '$lib/i18n/words.svelte';
-  import { say } from 'texts:order';
+  import { t } from 'texts:order';
   import { printableGift } from '$domain/order-lines/lines';
   import { home, wear } from '$lib/components/brand.svelte';
   import Filled from '$lib/components/Filled.svelte';
@@ -107,7 +107,12 @@
 <!-- A new link to the same order differs only behind the #, so it does not load the page again. -->
 <svelte:window onhashchange={() => problem && load()} />
 
-{#snippet progress(order: Schemas['Order'], again: string)}<OrderPaymentStatus {open} {order} {zone} {again} />{/snippet}
+{#snippet progress(order: Schemas['Order'], again: string)}<OrderPaymentStatus
+    {open}
+    {order}
+    {zone}
+    {again}
+  />{/snippet}
 {#snippet refunds(order: Schemas['Order'])}<OrderRefundList {open} {order} {zone} />{/snippet}
 
 <Title text={ticketId && event ? event.title : changing && changes ? changes.tell('change.title') : heading} />
@@ -120,21 +125,22 @@
         <LostOrder reason={lost} organization={problem.organization} />
       {/await}
     {:else if isUnknown && query.has('exchange')}
-      {#await import('$shop/exchanges/ExchangeOtherBrowserNotice.svelte') then { default: OtherBrowser }}<OtherBrowser />{/await}
-      <p class="row"><a class="button main" href="/find">{say('nav.find')}</a></p>
+      {#await import('$shop/exchanges/ExchangeOtherBrowserNotice.svelte') then { default: OtherBrowser }}<OtherBrowser
+        />{/await}
+      <p class="row"><a class="button main" href="/find">{t('nav.find')}</a></p>
     {:else if isUnknown && query.has('added')}
       {#await import('$shop/basket/PaymentOutcomeView.svelte') then { default: PaymentOutcome }}
         <PaymentOutcome token={query.get('payment') ?? ''} buying="lines" />
       {/await}
     {:else if isUnknown}
-      <h1>{say('order.unknown')}</h1>
-      <p class="say">{say('order.unknown.more')}</p>
+      <h1>{t('order.unknown')}</h1>
+      <p class="say">{t('order.unknown.more')}</p>
       {#await import('$domain/account/SignInLinkForm.svelte') then { default: AskForLink }}<AskForLink
           next="/find"
           isMain
         />{:catch}{/await}
     {:else}
-      <h1>{say('problem.title')}</h1>
+      <h1>{t('problem.title')}</h1>
       <ProblemBox {problem} retry={load} />
     {/if}
   </div>
@@ -180,16 +186,16 @@
           <p class="say">
             {#if isJustPaid(order)}
               {@const isLate = order.email_delayed && hasMailServer()}
-              {say(isLate ? 'order.paid.late' : 'order.paid.more', { email: order.buyer.email ?? '' })}
+              {t(isLate ? 'order.paid.late' : 'order.paid.more', { email: order.buyer.email ?? '' })}
             {/if}
-            {say(forgetsSites() ? 'order.save' : 'order.offline')}
+            {t(forgetsSites() ? 'order.save' : 'order.offline')}
           </p>
         {:else if !open.tickets.length}
           <p class="say">
             {#each ordered as text, n (n)}{#if n}<br />{/if}{text}{/each}
           </p>
         {/if}
-        <p class="say" data-reference><Filled text={say('order.reference')} reference={order.booking_reference} /></p>
+        <p class="say" data-reference><Filled text={t('order.reference')} reference={order.booking_reference} /></p>
       {/if}
     </div>
   </section>

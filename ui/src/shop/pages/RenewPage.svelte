@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { follow } from '$lib/api/follow';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { wear } from '$lib/components/brand.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { here, routeOf } from '$lib/navigation/router.svelte';
@@ -35,7 +35,7 @@
   <div class="wrap page"><RenewalCodeForm wrong={code ?? ''} /></div>
 {:else if problem}
   <div class="wrap page">
-    <h1>{say('problem.title')}</h1>
+    <h1>{t('problem.title')}</h1>
     <ProblemBox {problem} retry={renewal?.load} />
   </div>
 {:else}

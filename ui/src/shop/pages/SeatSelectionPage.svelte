@@ -10,7 +10,7 @@
   import { askWhetherItSells } from '$lib/api/sells.svelte';
   import { type Hold, itemFor, joiningAt } from '$shop/basket/store.svelte';
   import { day, dayShort, time, yourTime } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { mayBeMember } from '$domain/memberships/proof';
   import { wear } from '$lib/components/brand.svelte';
   import Exact from '$lib/components/Exact.svelte';
@@ -102,7 +102,8 @@
       made.voucher = own.hold?.voucher ?? (own.hold && saved.hadVoucher ? '' : saved.voucher) ?? '';
       if (!own.hold) made.voucher ||= access?.chosen.code ?? '';
       // Before the saved seats, which the code may have opened. If it is refused now, "Add to basket" will say so.
-      if (made.voucher && !sale) await (await import('$shop/seat-picker/deferred-parts')).applyPromoCode(made).catch(() => undefined);
+      if (made.voucher && !sale)
+        await (await import('$shop/seat-picker/deferred-parts')).applyPromoCode(made).catch(() => undefined);
       made.setHold(own.hold);
       made.unpaid = own.unpaid;
       made.restore(saved);
@@ -159,9 +160,9 @@
 />
 {#if problem}
   <div class="wrap">
-    <h1 class="rule">{problem.status === 404 ? say('notfound.title') : say('problem.title')}</h1>
+    <h1 class="rule">{problem.status === 404 ? t('notfound.title') : t('problem.title')}</h1>
     <ProblemBox {problem} retry={load} />
-    <p><a class="button" href="/">{say('back.programme')}</a></p>
+    <p><a class="button" href="/">{t('back.programme')}</a></p>
   </div>
 {:else if event && selection}
   {@const { starts_at: start, queue } = selection.showtime}
@@ -171,18 +172,18 @@
   {@const turnEnd = queue ? untrack(now) + (queued(id).until ?? 0) - Date.now() : 0}
   <SeatPicker {selection} {event} bind:paused bind:map bind:list>
     {#snippet heading()}
-      <a class="round" href={back} aria-label={say('back.event')}>{@render icon('M19 12H5m6-7-7 7 7 7')}</a>
+      <a class="round" href={back} aria-label={t('back.event')}>{@render icon('M19 12H5m6-7-7 7 7 7')}</a>
       <div>
         <h1>{event?.title}</h1>
         <p>
           {#if season}{season.dates}{:else}
             {dayShort(start, zone)}, <Exact text={time(start, zone)} />
-            {#if local}({say('your.time', { time: local })}){/if}{/if}
+            {#if local}({t('your.time', { time: local })}){/if}{/if}
           {#if venue}<span class="venue">· {venue}</span>{/if}
         </p>
         {#if turnEnd > now()}
           <p data-turn>
-            <Filled text={say('queue.until')} time={time(new Date(turnEnd).toISOString(), zone)} />
+            <Filled text={t('queue.until')} time={time(new Date(turnEnd).toISOString(), zone)} />
           </p>
         {/if}
       </div>

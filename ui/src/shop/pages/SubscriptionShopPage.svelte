@@ -2,14 +2,13 @@
 <script lang="ts">
   import { here } from '$lib/navigation/router.svelte';
   import { problemOf } from '$lib/api/problem';
-  import { say } from '$lib/i18n/words.svelte';
   import { home, ofHouse, wear } from '$lib/components/brand.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import Title from '$lib/components/Title.svelte';
   import { readOffer, readOffers } from '$domain/subscriptions/offer';
   import SubscriptionOfferList from '$shop/subscriptions/SubscriptionOfferList.svelte';
   import SubscriptionOfferPage from '$shop/subscriptions/SubscriptionOfferPage.svelte';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   let { id }: { id: string } = $props();
   let attempts = $state(0);
@@ -30,12 +29,12 @@
   </div>
 {:then found}
   {#if Array.isArray(found)}
-    <Title text={say('nav.subscriptions')} />
-    <h1>{say('nav.subscriptions')}</h1>
-    <p class="say">{tell(found.length ? 'season.lead' : 'season.none')}</p>
+    <Title text={t('nav.subscriptions')} />
+    <h1>{t('nav.subscriptions')}</h1>
+    <p class="say">{t(found.length ? 'season.lead' : 'season.none')}</p>
     {#if found.length}<SubscriptionOfferList offers={found} heading="h2" />
-    {:else}<p><a class="button main" href={home()}>{say('back.programme')}</a></p>{/if}
-    <p class="rule">{tell('season.already')} <a href="/renew{ofHouse()}">{tell('season.renew.code')}</a></p>
+    {:else}<p><a class="button main" href={home()}>{t('back.programme')}</a></p>{/if}
+    <p class="rule">{t('season.already')} <a href="/renew{ofHouse()}">{t('season.renew.code')}</a></p>
   {:else}
     <Title text={found.name} />
     <SubscriptionOfferPage offer={found} />
@@ -43,9 +42,9 @@
 {:catch error}
   {@const problem = problemOf(error)}
   <div class:wrap={id}>
-    <h1 class="rule">{say(problem.status === 404 ? 'notfound.title' : 'problem.title')}</h1>
+    <h1 class="rule">{t(problem.status === 404 ? 'notfound.title' : 'problem.title')}</h1>
     <ProblemBox {problem} retry={() => (attempts += 1)} />
-    <p><a href={home()}>{say('back.programme')}</a></p>
+    <p><a href={home()}>{t('back.programme')}</a></p>
   </div>
 {/await}
 

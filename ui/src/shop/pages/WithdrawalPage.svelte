@@ -3,13 +3,12 @@
   import { untrack } from 'svelte';
   import { client, given, meta, type Schemas } from '$lib/api/client';
   import { holdToken, ofOrder, tokenIn } from '$lib/api/kept';
-  import { say } from '$lib/i18n/words.svelte';
   import WithdrawalForm from '$shop/legal/WithdrawalForm.svelte';
   import WithdrawalReceipt from '$shop/legal/WithdrawalReceipt.svelte';
   import { brand, ofHouse, sellerLine, wear } from '$lib/components/brand.svelte';
   import Title from '$lib/components/Title.svelte';
   import { go, here } from '$lib/navigation/router.svelte';
-  import { tell } from 'texts:withdraw';
+  import { t } from 'texts:withdraw';
 
   type Notice = Schemas['Termination'];
   type Found = { notice?: Notice; order?: Schemas['Order']; problem?: 'withdraw.no_notice' | 'withdraw.no_order' };
@@ -21,7 +20,7 @@
   const contact = $derived([sellerLine() || brand()?.name, brand()?.email].filter(Boolean).join(', '));
   let found: Found | undefined = $state.raw();
   const kind = $derived(found?.notice?.kind ?? (query.has('cancel') ? 'cancellation' : 'withdrawal'));
-  const title = $derived(say(kind === 'withdrawal' ? 'nav.withdraw' : 'nav.cancel'));
+  const title = $derived(t(kind === 'withdrawal' ? 'nav.withdraw' : 'nav.cancel'));
   const organization = $derived((found?.notice ?? found?.order)?.organization ?? query.get('of') ?? meta('house')[0]);
   /** A sender who has proved nothing cannot read their notice again. */
   let sent: Notice | undefined;
@@ -70,17 +69,17 @@
   {#if found?.notice}
     <WithdrawalReceipt notice={found.notice} {token} onchange={(notice) => (found = { notice: (sent = notice) })} />
   {:else if found}
-    <p class="say">{tell(`withdraw.lead.${kind}`)}</p>
-    {#if found.problem}<p class="note warn" role="alert">{tell(found.problem)}</p>{/if}
+    <p class="say">{t(`withdraw.lead.${kind}`)}</p>
+    {#if found.problem}<p class="note warn" role="alert">{t(found.problem)}</p>{/if}
     <WithdrawalForm {kind} {organization} order={found.order} {headers} onsent={show} />
     {#if kind === 'withdrawal'}
-      <h2 class="rule">{tell('withdraw.right')}</h2>
-      <p>{tell('withdraw.right.period')}</p>
-      <p>{tell('withdraw.right.letter')} <a href="/legal{ofHouse()}">{contact || say('nav.legal')}</a></p>
-      <p>{tell('withdraw.right.effect')}</p>
-      <p>{tell('withdraw.right.not')}</p>
+      <h2 class="rule">{t('withdraw.right')}</h2>
+      <p>{t('withdraw.right.period')}</p>
+      <p>{t('withdraw.right.letter')} <a href="/legal{ofHouse()}">{contact || t('nav.legal')}</a></p>
+      <p>{t('withdraw.right.effect')}</p>
+      <p>{t('withdraw.right.not')}</p>
     {:else}
-      <p>{tell('withdraw.instead')} <a href="/withdraw{ofHouse()}">{say('nav.withdraw')}</a></p>
+      <p>{t('withdraw.instead')} <a href="/withdraw{ofHouse()}">{t('nav.withdraw')}</a></p>
     {/if}
   {:else}
     <div class="skeleton" aria-hidden="true"><div></div></div>

@@ -1,7 +1,7 @@
 <!-- What is left of the credit and the gift vouchers that paid for an order. -->
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import Exact from '$lib/components/Exact.svelte';
   import CreditLeftNotice from './CreditLeftNotice.svelte';
 
@@ -19,6 +19,6 @@
 
 {#each codes as code (code)}
   <CreditLeftNotice {order} {code}>
-    <div class="small dim">{say('gift')} <Exact text={code} /></div>
+    <div class="small dim">{t('gift')} <Exact text={code} /></div>
   </CreditLeftNotice>
 {/each}

@@ -4,7 +4,7 @@
   import { told } from '$lib/api/problem';
   import type { Quote } from '$shop/basket/quote.svelte';
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import GiftVoucherWithheldNotice from './GiftVoucherWithheldNotice.svelte';
@@ -38,7 +38,7 @@
         <li data-gift>
           <div class="line">
             <span>
-              {isCredit ? tell('heading.credit') : say('gift')}<br />
+              {isCredit ? tell('heading.credit') : t('gift')}<br />
               <span class="small dim"><Exact text={code} /></span>
             </span>
             <span class="num">−<Exact text={money(amount)} /></span>
@@ -53,7 +53,7 @@
               aria-label={tell(isCredit ? 'own_credit.remove' : 'redeem.remove', { code })}
               onclick={() => remove(code)}
             >
-              {say('remove')}
+              {t('remove')}
             </button>
           </div>
           <GiftVoucherWithheldNotice {organization} {code} />

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import Exact from '$lib/components/Exact.svelte';
   import { tell } from './words';
 
@@ -17,7 +17,7 @@
   <div class="row">
     <strong class="num"><Exact text={money(rest)} /></strong>
     <span class="tag {refund.to_pay_out ? 'warn' : 'ok'}">
-      {say(refund.to_pay_out ? 'refund.desk' : 'refund.done')}
+      {t(refund.to_pay_out ? 'refund.desk' : 'refund.done')}
     </span>
   </div>
 {/if}

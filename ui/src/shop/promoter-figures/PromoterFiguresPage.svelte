@@ -3,13 +3,12 @@
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
   import { date, localZone as ownZone, money, sum } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import Title from '$lib/components/Title.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { here } from '$lib/navigation/router.svelte';
-  import { word } from 'texts:figures';
+  import { t } from 'texts:figures';
 
   type Row = Schemas['ShowtimeFigures'];
   let { id: _ }: { id: string } = $props();
@@ -43,26 +42,26 @@
   });
 </script>
 
-<Title text={word('figures')} />
+<Title text={t('figures')} />
 <div class="report">
   {#if !token || work.problem?.status === 404}
-    <h1>{word('figures.gone')}</h1>
-    <p>{word('figures.gone.more')}</p>
+    <h1>{t('figures.gone')}</h1>
+    <p>{t('figures.gone.more')}</p>
   {:else if work.problem}
-    <h1>{word('figures')}</h1>
+    <h1>{t('figures')}</h1>
     <ProblemBox problem={work.problem} retry={load} />
   {:else if figures}
     <h1>{figures.title}</h1>
     <p class="dim" role="status">
-      {word('figures.at', { name: figures.organization_name, when: when(figures.at, ownZone) })}
+      {t('figures.at', { name: figures.organization_name, when: when(figures.at, ownZone) })}
     </p>
     <dl>
       <div>
-        <dt>{word('figures.sold')}</dt>
-        <dd>{word('figures.of', occupancy(counted))}</dd>
+        <dt>{t('figures.sold')}</dt>
+        <dd>{t('figures.of', occupancy(counted))}</dd>
       </div>
       <div>
-        <dt>{word('figures.takings')}</dt>
+        <dt>{t('figures.takings')}</dt>
         <dd><Exact text={takings(counted)} /></dd>
       </div>
     </dl>
@@ -73,17 +72,17 @@
           <div class="line">
             <strong><Exact text={when(row.starts_at, row.zone ?? 'UTC')} /></strong>
             {#if row.cancelled || row.postponed}<span class="tag warn">
-                {say(row.cancelled ? 'state.cancelled' : 'state.postponed')}
+                {t(row.cancelled ? 'state.cancelled' : 'state.postponed')}
               </span>{/if}
             <span class="dim">{row.venue_name}</span>
           </div>
           <div class="occupancy" style:--part="{(100 * sold) / Math.max(1, n)}%" aria-hidden="true"></div>
-          <div class="line"><span>{word('figures.row', { sold, n })}</span><Exact text={takings([row])} /></div>
+          <div class="line"><span>{t('figures.row', { sold, n })}</span><Exact text={takings([row])} /></div>
         </li>
-      {:else}<li>{word('figures.none')}</li>{/each}
+      {:else}<li>{t('figures.none')}</li>{/each}
     </ul>
-    <p class="small dim">{word('figures.note')}</p>
-    <button class="button" type="button" onclick={load}>{word('figures.refresh')}</button>
+    <p class="small dim">{t('figures.note')}</p>
+    <button class="button" type="button" onclick={load}>{t('figures.refresh')}</button>
   {:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
 </div>
 

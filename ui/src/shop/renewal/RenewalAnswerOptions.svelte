@@ -5,7 +5,7 @@
   import type { Right } from './seat-right-api';
   import type { Renewal } from './renewal.svelte';
   import SeatWishForm from './SeatWishForm.svelte';
-  import { tell } from 'texts:renewal';
+  import { t } from 'texts:renewal';
 
   type Kind = 'move' | 'rewish' | 'pause' | 'end' | 'decline' | 'leave';
   let { renewal, right }: { renewal: Renewal; right: Right } = $props();
@@ -21,7 +21,7 @@
   >
     <summary>
       <span>
-        <b>{tell(`renew.${kind}`)}</b><small class="dim">{tell(`renew.${kind}.short`, { n: seats.length })}</small>
+        <b>{t(`renew.${kind}`)}</b><small class="dim">{t(`renew.${kind}.short`, { n: seats.length })}</small>
       </span>
       <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="m6 9 6 6 6-6" /></svg>
     </summary>
@@ -36,14 +36,14 @@
 
 {#snippet confirmation(kind: Kind)}
   {@const of = kind === 'pause' ? kind : ending}
-  <p class="small">{tell(`renew.${of}.more`, { n: seats.length })}</p>
+  <p class="small">{t(`renew.${of}.more`, { n: seats.length })}</p>
   <button
     class="button main wide"
     type="button"
     disabled={renewal.isBusy}
     onclick={() => renewal.answer({ decision: kind === 'pause' ? 'pause' : 'end' })}
   >
-    {tell(`renew.${of}.do`)}
+    {t(`renew.${of}.do`)}
   </button>
 {/snippet}
 

@@ -4,14 +4,14 @@
   import { go, renewalLink } from '$lib/navigation/router.svelte';
   import Title from '$lib/components/Title.svelte';
   import { codeIn } from './renewal-code';
-  import { tell } from 'texts:renewal';
+  import { t } from 'texts:renewal';
 
   /** `wrong` is the code that was refused. */
   let { wrong }: { wrong: string } = $props();
   let typed = $derived(wrong);
   let isEmpty = $state(false);
   let field: HTMLInputElement | undefined = $state();
-  const mistake = $derived(isEmpty ? tell('renew.code.missing') : wrong && tell('renew.code.wrong'));
+  const mistake = $derived(isEmpty ? t('renew.code.missing') : wrong && t('renew.code.wrong'));
   $effect(() => void (wrong && field?.focus()));
 
   function open(event: SubmitEvent): void {
@@ -23,12 +23,12 @@
   }
 </script>
 
-<Title text={tell('renew.title')} />
-<h1>{tell('renew.title')}</h1>
-<p class="say">{tell('renew.code.lead')}</p>
+<Title text={t('renew.title')} />
+<h1>{t('renew.title')}</h1>
+<p class="say">{t('renew.code.lead')}</p>
 <form class="stack" onsubmit={open} novalidate>
   <div class="field">
-    <label for="code">{tell('renew.code')}</label>
+    <label for="code">{t('renew.code')}</label>
     <input
       id="code"
       bind:this={field}
@@ -41,12 +41,12 @@
     />
     <div id="code-about">
       {#if mistake}<span class="wrong" role="alert">{mistake}</span>{/if}
-      <span class="hint">{tell('renew.code.hint')}</span>
+      <span class="hint">{t('renew.code.hint')}</span>
     </div>
   </div>
-  <button class="button main">{tell('renew.code.open')}</button>
+  <button class="button main">{t('renew.code.open')}</button>
 </form>
-<h2 class="rule">{tell('renew.code.lost')}</h2>
+<h2 class="rule">{t('renew.code.lost')}</h2>
 <SignInLinkForm next="/find" />
 
 <style>

@@ -1,7 +1,6 @@
 <!-- The price of the seats on offer, and keeping them: through the checkout, or on invoice if the subscription continues. -->
 <script lang="ts">
   import { list, money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import { inLanguage } from '$lib/components/brand.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
@@ -9,11 +8,10 @@
   import SaleTerms from '$shop/legal/SaleTerms.svelte';
   import { labelsLine, typeOf, whenOf } from '$shop/subscriptions/subscription-text';
   import { refundRule, renewalRule } from '$shop/subscriptions/terms-text';
-  import { tell as tellSeason } from 'texts:subscriptions';
   import type { Right } from './seat-right-api';
   import type { Renewal } from './renewal.svelte';
   import { isPostponed } from './renewal-status';
-  import { tell } from 'texts:renewal';
+  import { t } from 'texts:renewal+subscriptions';
 
   let { renewal, right, dates }: { renewal: Renewal; right: Right; dates: number } = $props();
   const { price, single_price: singly, former_price: former, can, seats, substitutes } = $derived(right);
@@ -26,7 +24,7 @@
   );
   const sum = $derived(price ? money(price, true) : '');
   const label = $derived(
-    tell(
+    t(
       isOnInvoice
         ? 'renew.keep.invoice'
         : right.origin === 'waitlist' || right.former?.length
@@ -40,7 +38,7 @@
 {#snippet keep(onclick: () => unknown)}
   <button class="button main wide" type="button" disabled={isBusy} {onclick}>
     <span>
-      {#if isBusy}{say('holding')}{:else}<Filled text={label} price={sum} />{/if}
+      {#if isBusy}{t('holding')}{:else}<Filled text={label} price={sum} />{/if}
     </span>
   </button>
 {/snippet}
@@ -48,14 +46,14 @@
 {#if price}
   <b data-price><Exact text={sum} /></b>
   <p class="small dim">
-    {dates ? tell('renew.party', { people: list(people), n: dates }) : list(people)}
-    {#if singly && singly.amount > price.amount}<Filled text={tell('renew.singly')} price={money(singly, true)} />{/if}
+    {dates ? t('renew.party', { people: list(people), n: dates }) : list(people)}
+    {#if singly && singly.amount > price.amount}<Filled text={t('renew.singly')} price={money(singly, true)} />{/if}
   </p>
-  {#if former}<p class="note warn small"><Filled text={tell('renew.dearer')} price={money(former, true)} /></p>{/if}
+  {#if former}<p class="note warn small"><Filled text={t('renew.dearer')} price={money(former, true)} /></p>{/if}
 {/if}
 {#if substitutes.length}
   <p class="note warn small">
-    <strong>{tellSeason('season.held.other', { n: substitutes.length })}</strong>
+    <strong>{t('season.held.other', { n: substitutes.length })}</strong>
     {#each substitutes as date (date.showtime)}
       {@const when = whenOf({ ...date, postponed: isPostponed(right, date.showtime) })}
       <br /><Exact text="{when}: {labelsLine(date.labels)}" />
@@ -68,14 +66,14 @@
     {@render keep(() => renewal.answer({ decision: 'keep' }))}
     {#if can.hold}
       <button class="button quiet small" type="button" disabled={isBusy} onclick={renewal.checkOut}>
-        {tell('renew.keep.pay')}
+        {t('renew.keep.pay')}
       </button>
     {/if}
   </SaleTerms>
 {:else if price && can.hold}
   {@render keep(renewal.checkOut)}
-  <p class="small dim">{tell('renew.keep.more')} {offer?.continuing ? renewalRule(offer) : ''}</p>
-{:else}<p class="note warn small">{tell('renew.keep.not')}</p>{/if}
+  <p class="small dim">{t('renew.keep.more')} {offer?.continuing ? renewalRule(offer) : ''}</p>
+{:else}<p class="note warn small">{t('renew.keep.not')}</p>{/if}
 
 <style>
   b {

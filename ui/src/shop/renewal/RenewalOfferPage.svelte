@@ -20,21 +20,21 @@
   import type { Renewal } from './renewal.svelte';
   import { datesOf, hasSeats, situationOf } from './renewal-status';
   import SeatMapThumbnail from './SeatMapThumbnail.svelte';
-  import { tell } from 'texts:renewal';
+  import { t } from 'texts:renewal';
 
   let { renewal, right }: { renewal: Renewal; right: Right } = $props();
   const STRIP_MAX = 8;
   const { offer, house, zone, refusal } = $derived(renewal);
   const situation = $derived(situationOf(right, now()));
   const n = $derived(right.seats.length || (right.wanted?.quantity ?? right.former?.length ?? 0));
-  const heading = $derived(tell(`renew.is.${situation}`, { n }));
+  const heading = $derived(t(`renew.is.${situation}`, { n }));
   const lead = $derived.by(() => {
-    if (situation === 'restoring') return tell('renew.lead.restoring');
-    if (right.state === 'moving' && right.on_hold) return tell('renew.lead.moving.undated');
-    if (right.state !== 'open') return tell(`renew.lead.${situation as Exclude<Right['state'], 'open'>}`, { n });
-    if (right.cancelling) return tell('renew.lead.cancelling');
-    if (right.on_hold) return tell('renew.lead.open.undated', { n });
-    return tell(`renew.lead.${right.overdue ? 'overdue' : right.continues ? 'continues' : 'open'}`, { n });
+    if (situation === 'restoring') return t('renew.lead.restoring');
+    if (right.state === 'moving' && right.on_hold) return t('renew.lead.moving.undated');
+    if (right.state !== 'open') return t(`renew.lead.${situation as Exclude<Right['state'], 'open'>}`, { n });
+    if (right.cancelling) return t('renew.lead.cancelling');
+    if (right.on_hold) return t('renew.lead.open.undated', { n });
+    return t(`renew.lead.${right.overdue ? 'overdue' : right.continues ? 'continues' : 'open'}`, { n });
   });
   const answerBy = $derived(right.answer_by_if_told ?? right.answer_by);
   const when = $derived(deadline(right.state === 'moving' ? right.swaps_until : answerBy, zone));
@@ -77,16 +77,16 @@
               {#if right.seats.length && right.state !== 'impossible'}{#each phrases as text, nth (nth)}{nth
                     ? ' '
                     : ''}<Exact {text} />{/each}
-              {:else}{n ? tell('renew.wanted', { n }) : tell('renew.waitlist')}{/if}
+              {:else}{n ? t('renew.wanted', { n }) : t('renew.waitlist')}{/if}
             </h2>
             {#if notes}<p class="small">{notes}</p>{/if}
           </div>
           {#if right.former?.length && hasSeats(right)}
             <p class="note small" class:warn={situation !== 'moved'} data-former>
-              <Filled text={tell('renew.former', { n })} seats={labelsLine(right.former)} />
+              <Filled text={t('renew.former', { n })} seats={labelsLine(right.former)} />
             </p>
           {/if}
-          {#if situation === 'stayed'}<p class="note small">{tell('renew.stayed')}</p>{/if}
+          {#if situation === 'stayed'}<p class="note small">{t('renew.stayed')}</p>{/if}
           {#if hasSeats(right) && offer?.home && right.seats.some(({ place }) => place) && !renewal.houseProblem}
             <SeatMapThumbnail {house} {right} />
           {/if}
@@ -98,7 +98,7 @@
         </div>
         {#snippet stub()}
           <div class="parts">
-            {#if situation === 'restoring'}<p class="note small good">{tell('renew.note.restoring')}</p>
+            {#if situation === 'restoring'}<p class="note small good">{t('renew.note.restoring')}</p>
             {:else if right.state === 'open'}<RenewalKeepSeatsForm {renewal} {right} dates={dates.length} />
             {:else}<RenewalOutcomeNotice {renewal} {right} />{/if}
           </div>
@@ -108,12 +108,12 @@
       {#if situation !== 'restoring' && ['open', 'moving', 'waiting', 'impossible'].includes(right.state)}
         {#key renewal.answers}<RenewalAnswerOptions {renewal} {right} />{/key}
       {/if}
-      <p class="small dim"><Filled text={tell('renew.private')} code={renewal.code} /></p>
+      <p class="small dim"><Filled text={t('renew.private')} code={renewal.code} /></p>
     </div>
     {#if dates.length}
       <section class="second">
         <div>
-          <h2>{tell('renew.dates')}</h2>
+          <h2>{t('renew.dates')}</h2>
           <p class="small dim">{datesLine(dates)}<br />{venuesLine(dates)}</p>
         </div>
         <SubscriptionDateList {dates}>
@@ -121,7 +121,7 @@
             {@const labels = substitutes.find((one) => one.showtime === showtime)?.labels}
             {#if labels}
               <p class="note warn sits" data-substitutes>
-                <Filled text={tell('renew.sits')} seats={labelsLine(labels)} />
+                <Filled text={t('renew.sits')} seats={labelsLine(labels)} />
               </p>
             {/if}
           {/snippet}

@@ -1,7 +1,6 @@
 <!-- How a renewal stands when no answer is due, and what can still be done about it. -->
 <script lang="ts">
   import { now } from '$lib/api/now.svelte';
-  import { say } from '$lib/i18n/words.svelte';
   import { orderLink } from '$shop/my-tickets/bookings';
   import { home } from '$lib/components/brand.svelte';
   import Filled from '$lib/components/Filled.svelte';
@@ -11,7 +10,7 @@
   import type { Renewal } from './renewal.svelte';
   import { mayUndo, situationOf } from './renewal-status';
   import SeatWishList from './SeatWishList.svelte';
-  import { tell } from 'texts:renewal';
+  import { t } from 'texts:renewal';
 
   let { renewal, right }: { renewal: Renewal; right: Right } = $props();
   const { state: stage, order, seats } = $derived(right);
@@ -22,24 +21,24 @@
 </script>
 
 <p class="note small" class:good={stage === 'kept' || stage === 'moving'} class:warn={stage === 'ordered'}>
-  {tell(`renew.note.${situation}`, { n: seats.length })}
+  {t(`renew.note.${situation}`, { n: seats.length })}
 </p>
 {#if stage === 'moving'}<SeatWishList {house} {right} wishes={right.wishes ?? []} />{/if}
 {#if order}
   <a class="button wide" class:main={!isOver} href={orderLink(order.id, order.token ?? '')}>
-    {tell(stage === 'kept' ? 'renew.order.kept' : stage === 'ordered' ? 'renew.order.pay' : 'renew.order', {
+    {t(stage === 'kept' ? 'renew.order.kept' : stage === 'ordered' ? 'renew.order.pay' : 'renew.order', {
       n: seats.length,
     })}
   </a>
-{:else if stage === 'kept' || stage === 'ordered'}<a class="button wide" href="/find">{say('nav.find')}</a>{/if}
+{:else if stage === 'kept' || stage === 'ordered'}<a class="button wide" href="/find">{t('nav.find')}</a>{/if}
 {#if isUndoable}
   <button class="button wide" type="button" disabled={isBusy} onclick={() => renewal.answer({ decision: 'undo' })}>
-    {tell(stage === 'moving' ? 'renew.undo.wishes' : 'renew.undo')}
+    {t(stage === 'moving' ? 'renew.undo.wishes' : 'renew.undo')}
   </button>
   {#if isOver && right.answer_by && !right.on_hold}
     <p class="small dim">
-      <Filled text={tell('renew.undo.until', { n: seats.length })} when={deadline(right.answer_by, zone)} />
+      <Filled text={t('renew.undo.until', { n: seats.length })} when={deadline(right.answer_by, zone)} />
     </p>
   {/if}
-{:else if isOver && offer?.sale === 'open'}<a class="button wide" href={offerLink(offer)}>{tell('renew.anew')}</a>
-{:else if isOver}<a class="button wide" href={home()}>{say('back.programme')}</a>{/if}
+{:else if isOver && offer?.sale === 'open'}<a class="button wide" href={offerLink(offer)}>{t('renew.anew')}</a>
+{:else if isOver}<a class="button wide" href={home()}>{t('back.programme')}</a>{/if}

@@ -5,7 +5,7 @@
   import SeatMap from '$domain/seat-map/SeatMap.svelte';
   import type { Right } from './seat-right-api';
   import { ownSeats } from './wishes';
-  import { tell } from 'texts:renewal';
+  import { t } from 'texts:renewal';
 
   let { house, right }: { house: House | undefined; right: Right } = $props();
   const mine = $derived(new Set(house ? ownSeats(house, right) : []));
@@ -19,7 +19,7 @@
         {house}
         {mine}
         shows={none}
-        chosenLabel={tell('renew.yours', { n: mine.size })}
+        chosenLabel={t('renew.yours', { n: mine.size })}
         isThumbnail
         ontoggle={ignore}
         onsection={ignore}

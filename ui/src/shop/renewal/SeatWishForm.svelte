@@ -2,7 +2,6 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { store, stored, visit } from '$lib/api/storage';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import type { House } from '$domain/seat-map/house';
@@ -12,7 +11,7 @@
   import type { Renewal } from './renewal.svelte';
   import { bare, choicesIn, describeWish, keyOf, WISHES_MAX } from './wishes';
   import SeatWishList from './SeatWishList.svelte';
-  import { tell } from 'texts:renewal';
+  import { t } from 'texts:renewal';
 
   let { renewal, right, house }: { renewal: Renewal; right: Right; house: House } = $props();
   const draft = untrack(() => `usher.wishes.${right.id}`);
@@ -37,18 +36,18 @@
   function add(wish: Wish): void {
     isPicking = false;
     const to = isNew(wish) ? [...wishes, wish] : wishes;
-    void change(to, tell('renew.wish.placed', { name: nameOf(wish), nth: to.map(keyOf).indexOf(keyOf(wish)) + 1 }));
+    void change(to, t('renew.wish.placed', { name: nameOf(wish), nth: to.map(keyOf).indexOf(keyOf(wish)) + 1 }));
   }
   async function moveUp(nth: number, name: string, button: HTMLElement): Promise<void> {
     const to = [...wishes];
     to.splice(nth - 1, 0, ...to.splice(nth, 1));
-    await change(to, tell('renew.wish.placed', { name, nth }));
+    await change(to, t('renew.wish.placed', { name, nth }));
     if (button.isConnected) button.focus();
   }
   const remove = (nth: number, name: string) =>
     change(
       wishes.filter((wish) => wish !== wishes[nth]),
-      tell('renew.wish.removed', { name }),
+      t('renew.wish.removed', { name }),
     );
   async function send(): Promise<void> {
     isEmpty = !wishes.length;
@@ -58,11 +57,11 @@
 
 <p class="small">
   <Filled
-    text={tell(right.on_hold ? 'renew.move.more.undated' : 'renew.move.more', { n: WISHES_MAX })}
+    text={t(right.on_hold ? 'renew.move.more.undated' : 'renew.move.more', { n: WISHES_MAX })}
     when={deadline(right.swaps_until, renewal.zone)}
   />
 </p>
-<div class="ranked" role="group" aria-label={tell('renew.wishes')} tabindex="-1" bind:this={list}>
+<div class="ranked" role="group" aria-label={t('renew.wishes')} tabindex="-1" bind:this={list}>
   {#if wishes.length}
     <SeatWishList {house} {right} {wishes}>
       {#snippet tools(nth, name)}
@@ -70,26 +69,26 @@
           <button
             class="round"
             type="button"
-            aria-label={tell('renew.wish.up', { name })}
+            aria-label={t('renew.wish.up', { name })}
             onclick={({ currentTarget }) => moveUp(nth, name, currentTarget)}
           >
             <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M12 19V5m-6 6 6-6 6 6" /></svg>
           </button>
         {/if}
-        <button class="round" type="button" aria-label="{say('remove')}: {name}" onclick={() => remove(nth, name)}>
+        <button class="round" type="button" aria-label="{t('remove')}: {name}" onclick={() => remove(nth, name)}>
           <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M6 6l12 12M18 6 6 18" /></svg>
         </button>
       {/snippet}
     </SeatWishList>
-  {:else}<p class="small dim none">{tell('renew.wishes.none')}</p>{/if}
+  {:else}<p class="small dim none">{t('renew.wishes.none')}</p>{/if}
 </div>
 {#if wishes.length < WISHES_MAX}
   <fieldset class="field">
-    <legend>{tell('renew.wish.add')}</legend>
+    <legend>{t('renew.wish.add')}</legend>
     <div class="adding">
       {#if house.sections.length > 1 && sections.length}
-        <select aria-label={say('section')} bind:value={section}>
-          <option value="">{tell('renew.wish.anywhere')}</option>
+        <select aria-label={t('section')} bind:value={section}>
+          <option value="">{t('renew.wish.anywhere')}</option>
           {#each sections as { id, name } (id)}<option value={id}>{name}</option>{/each}
         </select>
       {/if}
@@ -97,18 +96,14 @@
         {@const { name, price } = describeWish(house, right, wish)}
         {@render choice(name, price, () => add(wish))}
       {/each}
-      {@render choice(
-        tell('renew.pick', { n: right.seats.length }),
-        tell('renew.pick.short'),
-        () => (isPicking = true),
-      )}
+      {@render choice(t('renew.pick', { n: right.seats.length }), t('renew.pick.short'), () => (isPicking = true))}
     </div>
   </fieldset>
 {/if}
-<p class="note good small">{tell('renew.move.safe', { n: right.seats.length })}</p>
-{#if isEmpty}<p class="note bad small" role="alert">{tell('renew.wishes.missing')}</p>{/if}
-<button class="button main wide" type="button" disabled={renewal.isBusy} onclick={send}>{tell('renew.move.do')}</button>
-<p class="small dim">{tell('renew.move.order')}</p>
+<p class="note good small">{t('renew.move.safe', { n: right.seats.length })}</p>
+{#if isEmpty}<p class="note bad small" role="alert">{t('renew.wishes.missing')}</p>{/if}
+<button class="button main wide" type="button" disabled={renewal.isBusy} onclick={send}>{t('renew.move.do')}</button>
+<p class="small dim">{t('renew.move.order')}</p>
 <p class="vh" role="status">{said}</p>
 {#if isPicking}<SeatWishPickDialog {house} {right} onpick={add} onclose={() => (isPicking = false)} />{/if}
 

@@ -5,13 +5,13 @@
   import type { House } from '$domain/seat-map/house';
   import type { Right, Wish } from './seat-right-api';
   import { describeWish } from './wishes';
-  import { tell } from 'texts:renewal';
+  import { t } from 'texts:renewal';
 
   type Props = { house: House | undefined; right: Right; wishes: Wish[]; tools?: Snippet<[number, string]> };
   let { house, right, wishes, tools }: Props = $props();
 </script>
 
-<ol class="plain" aria-label={tell('renew.wishes')}>
+<ol class="plain" aria-label={t('renew.wishes')}>
   {#each wishes as wish, nth (wish)}
     {@const { name, price } = describeWish(house, right, wish)}
     <li>

@@ -2,7 +2,6 @@
 <script lang="ts">
   import '$domain/seat-map/seats.css';
   import { untrack } from 'svelte';
-  import { say } from '$lib/i18n/words.svelte';
   import { modal } from '$shop/waitlist/Ask.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
@@ -12,7 +11,7 @@
   import { placesLine } from '$shop/subscriptions/subscription-text';
   import type { Right, Wish } from './seat-right-api';
   import { describeWish, ownSeats, seatsAround } from './wishes';
-  import { tell } from 'texts:renewal';
+  import { t } from 'texts:renewal';
 
   type Props = { house: House; right: Right; onpick: (wish: Wish) => void; onclose: () => void };
   let { house, right, onpick, onclose }: Props = $props();
@@ -36,14 +35,14 @@
 
 <dialog class="sheet" aria-labelledby="pick-title" use:modal oncancel={onclose}>
   <div class="row">
-    <h2 id="pick-title">{tell('renew.pick', { n })}</h2>
+    <h2 id="pick-title">{t('renew.pick', { n })}</h2>
     <button class="button quiet small" type="button" onclick={() => (asList = !asList)}>
-      {say(asList ? 'view.plan' : 'view.list')}
+      {t(asList ? 'view.plan' : 'view.list')}
     </button>
   </div>
   <p class="small dim">
-    {tell('renew.pick.more', { n })}
-    <Filled text={tell('renew.pick.now')} seats={placesLine(right.seats)} />
+    {t('renew.pick.more', { n })}
+    <Filled text={t('renew.pick.now')} seats={placesLine(right.seats)} />
   </p>
   {#if asList}
     <div class="seats listed">
@@ -61,7 +60,7 @@
       />
     </div>
   {:else}
-    <section class="seats" aria-label={say('plan')}>
+    <section class="seats" aria-label={t('plan')}>
       <SeatMap
         bind:this={map}
         {house}
@@ -74,17 +73,17 @@
     </section>
   {/if}
   <p class="small picked" role="status">
-    {#if !Array.isArray(picked)}{tell(`renew.pick.${picked}`, { n })}
+    {#if !Array.isArray(picked)}{t(`renew.pick.${picked}`, { n })}
     {:else if seats.length}
       {@const { name, price } = describeWish(house, right, wish)}
       <b><Exact text={name} /></b><br /><Exact text={price} />
-      {#if isRestricted}· {say('seat.restricted')}{/if}
-    {:else}{tell('renew.pick.none')}{/if}
+      {#if isRestricted}· {t('seat.restricted')}{/if}
+    {:else}{t('renew.pick.none')}{/if}
   </p>
   <div class="row">
-    <button class="button" type="button" onclick={onclose}>{say('sight.close')}</button>
+    <button class="button" type="button" onclick={onclose}>{t('sight.close')}</button>
     <button class="button main" type="button" disabled={!seats.length} onclick={() => onpick(wish)}>
-      {tell('renew.pick.do')}
+      {t('renew.pick.do')}
     </button>
   </div>
 </dialog>

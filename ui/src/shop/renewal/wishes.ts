@@ -5,7 +5,7 @@ import { type House, NO_TIER, WHEELCHAIR } from '$domain/seat-map/house';
 import { isSpace } from '$domain/seat-map/wheelchair-need';
 import { labelsLine } from '$shop/subscriptions/subscription-text';
 import type { Right, Wish } from './seat-right-api';
-import { tell } from 'texts:renewal';
+import { t } from 'texts:renewal';
 
 export const WISHES_MAX = 5;
 type Party = Pick<Right, 'seats' | 'price'>;
@@ -81,12 +81,12 @@ const signed = (sum: Money): string => (sum.amount > 0 ? '+' : '') + money(sum, 
 
 export function differenceLine(range: [Money, Money] | undefined): string {
   const inWords = ({ amount, currency }: Money) =>
-    tell(amount > 0 ? 'renew.wish.dearer' : amount < 0 ? 'renew.wish.cheaper' : 'renew.wish.same', {
+    t(amount > 0 ? 'renew.wish.dearer' : amount < 0 ? 'renew.wish.cheaper' : 'renew.wish.same', {
       sum: money({ amount: Math.abs(amount), currency }, true),
     });
   if (!range) return '';
   const [from, to] = [inWords(range[0]), inWords(range[1])];
-  return from === to ? from : tell('renew.wish.range', { from: signed(range[0]), to: signed(range[1]) });
+  return from === to ? from : t('renew.wish.range', { from: signed(range[0]), to: signed(range[1]) });
 }
 
 /** Without the plan, there is only what the server says of a wish. */
@@ -97,6 +97,6 @@ export function describeWish(house: House | undefined, party: Party, wish: Wish)
   const section = house.sections.find(({ id }) => id === wish.section)?.name ?? '';
   const band = inLanguage(house.tiers.find(({ id }) => id === wish.tier)?.name ?? '');
   const within = [...new Set([section, band])].filter(Boolean).join(' · ');
-  const name = seats || (section && !band ? tell('renew.wish.anywhere.in', { section }) : within);
+  const name = seats || (section && !band ? t('renew.wish.anywhere.in', { section }) : within);
   return { name: name || label, price: differenceLine(differenceOf(house, party, wish)) };
 }

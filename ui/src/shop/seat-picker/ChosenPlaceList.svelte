@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { money, sum } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { inLanguage } from '$lib/components/brand.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import UsualPrice from '$lib/components/UsualPrice.svelte';
@@ -23,13 +23,13 @@
   }
 </script>
 
-<ul class="plain small" aria-label={say('cart')} data-chosen>
+<ul class="plain small" aria-label={t('cart')} data-chosen>
   {#each selection.lines as line (line.key)}
     {@const name = line.area === undefined ? inWords([line.label]).join() : `${line.quantity} × ${line.label}`}
     {@const notes = [
-      line.attributes & WHEELCHAIR && say('seat.wheelchair'),
-      line.attributes & COMPANION && say('seat.companion'),
-      line.attributes & RESTRICTED && say('seat.restricted'),
+      line.attributes & WHEELCHAIR && t('seat.wheelchair'),
+      line.attributes & COMPANION && t('seat.companion'),
+      line.attributes & RESTRICTED && t('seat.restricted'),
     ]}
     {@const own = selection.charged.filter(({ key }) => key === line.key)}
     {@const usual = cost({ ...line, type: line.type.usual ?? line.type })}
@@ -42,7 +42,7 @@
       </div>
       {#if price.amount < usual.amount}<UsualPrice price={money(usual, true)} />{/if}
       <Exact text={money(price, true)} />
-      <button class="round" type="button" aria-label="{say('remove')}: {name}" onclick={() => remove(line)}>
+      <button class="round" type="button" aria-label="{t('remove')}: {name}" onclick={() => remove(line)}>
         <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M6 6l12 12M18 6 6 18" /></svg>
       </button>
     </li>

@@ -4,7 +4,7 @@
   import { shortage } from '$domain/seat-map/wheelchair-need';
   import { dropNeed, findBest, findWithoutSpace, showSpaces } from './find-places';
   import type { Selection } from './selection.svelte';
-  import { tell } from 'texts:seats';
+  import { t } from 'texts:seats';
 
   /** `children` is offered when the performance has no space left. */
   type Props = { selection: Selection; canDropNeed?: boolean; onwithout?: () => void; children?: Snippet };
@@ -18,18 +18,18 @@
 </script>
 
 <div class="note warn" role="alert" data-no-space>
-  <h2>{tell(`pick.space.none.${why}`)}</h2>
+  <h2>{t(`pick.space.none.${why}`)}</h2>
   <div class="row">
     {#if why === 'price' || why === 'party'}
       <button class="button small" type="button" onclick={() => showSpaces(selection)}>
-        {tell('pick.space.show')}
+        {t('pick.space.show')}
       </button>
     {:else if why === 'date'}{@render children?.()}{/if}
     <button class="button small" type="button" onclick={() => onwithout()}>
-      {tell('pick.space.without')}
+      {t('pick.space.without')}
     </button>
     {#if canDropNeed}<button class="button small" type="button" onclick={needNone}>
-        {tell('pick.space.needless')}
+        {t('pick.space.needless')}
       </button>{/if}
   </div>
 </div>

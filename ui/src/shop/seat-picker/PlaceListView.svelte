@@ -7,7 +7,7 @@
   import StandingAreaPicker from './StandingAreaPicker.svelte';
   import { toggleSeat } from './find-places';
   import type { Selection } from './selection.svelte';
-  import { tell } from 'texts:seats';
+  import { t } from 'texts:seats';
 
   /** Somebody in the list hears of others' purchases at most so often. */
   const TELL_EVERY_MS = 15_000;
@@ -44,7 +44,7 @@
   export function changed(seat: number): void {
     if (house.section[seat] === section && !house.isFree(seat)) taken += 1;
     if (taken && list?.inUse() && performance.now() - toldAt > TELL_EVERY_MS) {
-      spoken = tell('told.taken', { n: taken, section: house.sections[section]?.name ?? '' });
+      spoken = t('told.taken', { n: taken, section: house.sections[section]?.name ?? '' });
       [taken, toldAt] = [0, performance.now()];
     }
     list?.changed(seat);

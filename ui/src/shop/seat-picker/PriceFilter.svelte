@@ -1,14 +1,13 @@
 <!-- All prices at once, cheapest first, each with what is left. Choosing one filters the plan. -->
 <script lang="ts">
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import { inLanguage } from '$lib/components/brand.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import UsualPrice from '$lib/components/UsualPrice.svelte';
   import { WHEELCHAIR } from '$domain/seat-map/house';
   import WheelchairIcon from '$domain/seat-map/WheelchairIcon.svelte';
   import type { Filter, Selection } from './selection.svelte';
-  import { tell } from 'texts:seats';
+  import { t } from 'texts:seats';
 
   let { selection, onfilter }: { selection: Selection; onfilter: (filter: Filter) => void } = $props();
 
@@ -22,7 +21,7 @@
       left[house.tier[i] as number]! += 1;
       spaces += (house.attributes[i] as number) & WHEELCHAIR;
     }
-    const inWords = (n: number) => (!house.known ? '…' : n ? tell('pick.left', { n }) : say('state.soldout'));
+    const inWords = (n: number) => (!house.known ? '…' : n ? t('pick.left', { n }) : t('state.soldout'));
     const prices = house.tiers.flatMap(({ name: own, types: [type] }, tier) => {
       const name = inLanguage(own);
       const areas = house.areas.filter((area) => area.tier === tier);
@@ -38,7 +37,7 @@
   const toggle = (filter: Filter) => onfilter(selection.filter === filter ? undefined : filter);
 </script>
 
-<div class="legend" role="group" aria-label={tell('pick.prices')}>
+<div class="legend" role="group" aria-label={t('pick.prices')}>
   {#each chips.prices as { tier, name, price, usual, more } (tier)}
     <button type="button" class="chip" aria-pressed={selection.filter === tier} onclick={() => toggle(tier)}>
       <b><span class="swatch" data-tier={Math.min(tier, 4)}></span><Exact text={price} /></b>
@@ -57,7 +56,7 @@
       <b>
         <WheelchairIcon />
       </b>
-      <span class="vh">{say('only.wheelchair')},</span>
+      <span class="vh">{t('only.wheelchair')},</span>
       <span class="dim">{chips.spaces}</span>
     </button>
   {/if}

@@ -1,7 +1,7 @@
 <!-- A promo code can open seats and ticket types, so it can be entered before choosing. -->
 <script lang="ts">
   import { problemOf, told } from '$lib/api/problem';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { applyPromoCode } from './requests';
   import type { Selection } from './selection.svelte';
 
@@ -25,7 +25,7 @@
 </script>
 
 <form class="field" onsubmit={apply}>
-  <label for="promo-code">{say('voucher')}</label>
+  <label for="promo-code">{t('voucher')}</label>
   <div class="row">
     <input
       id="promo-code"
@@ -37,7 +37,7 @@
       autocapitalize="characters"
       spellcheck="false"
     />
-    <button class="button">{say('voucher.use')}</button>
+    <button class="button">{t('voucher.use')}</button>
   </div>
   <span id="promo-answer" class={isWrong ? 'wrong' : 'hint'} role="status">{answer}</span>
 </form>

@@ -8,7 +8,6 @@
   import { problemOf } from '$lib/api/problem';
   import { sells } from '$lib/api/sells.svelte';
   import { basketItems } from '$shop/basket/store.svelte';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Poster from '$lib/components/Poster.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
@@ -25,7 +24,7 @@
   import type Questions from './SeatSelectionQuestions.svelte';
   import { currentStep, enterPlan } from './history-steps';
   import { placesLine, totalLine } from './selection-text';
-  import { tell } from 'texts:seats';
+  import { t } from 'texts:seats';
 
   type Props = {
     selection: Selection;
@@ -73,9 +72,9 @@
   const status = $derived(paused ? 'paused' : live.status);
   const [firstSeat] = $derived(selection.seats);
   const action = $derived.by(() => {
-    if (selection.busy) return say('holding');
-    if (missing && house.count) return tell('pick.best', { n: size });
-    return tell(selection.isInBasket ? 'pick.basket' : selection.hold ? 'pick.update' : 'pick.add');
+    if (selection.busy) return t('holding');
+    if (missing && house.count) return t('pick.best', { n: size });
+    return t(selection.isInBasket ? 'pick.basket' : selection.hold ? 'pick.update' : 'pick.add');
   });
 
   /** Runs an action once its code has loaded and the page knows what is available. */
@@ -152,8 +151,8 @@
     <PriceFilter {selection} onfilter={showOnly} />
     <div class="pick-status">
       <p role="status" data-said>
-        {#if status === 'stale' || status === 'paused'}<b>{say(`live.${status}`)}.</b>{/if}
-        {later?.statusLine(selection) || (canChoose ? tell(asList ? 'pick.hint.list' : 'pick.hint') : '')}
+        {#if status === 'stale' || status === 'paused'}<b>{t(`live.${status}`)}.</b>{/if}
+        {later?.statusLine(selection) || (canChoose ? t(asList ? 'pick.hint.list' : 'pick.hint') : '')}
       </p>
       {#if later && showtime.venue && firstSeat !== undefined}<later.Sight
           venue={showtime.venue}
@@ -161,7 +160,7 @@
           seat={firstSeat}
         />{/if}
       <button class="button quiet small" type="button" onclick={switchView}>
-        {say(asList ? 'view.plan' : 'view.list')}
+        {t(asList ? 'view.plan' : 'view.list')}
       </button>
     </div>
   </div>
@@ -178,7 +177,7 @@
   <header class="paper">
     {@render heading()}
     {#if basketItems().some((item) => item.showtime !== showtime.id)}
-      <a class="round" href="/basket" aria-label={tell('pick.basket')}>
+      <a class="round" href="/basket" aria-label={t('pick.basket')}>
         {@render icon('M3 9h18l-2 11H5zM8 9l4-6 4 6')}
       </a>
     {/if}
@@ -186,7 +185,7 @@
       <button
         class="button small party"
         type="button"
-        aria-label={tell('pick.who.change', { n: size })}
+        aria-label={t('pick.who.change', { n: size })}
         onclick={() => showPlan(false)}
       >
         {@render icon(
@@ -201,7 +200,7 @@
 
   <div class="pick-who">
     {#if canChoose}
-      <h2 tabindex="-1" bind:this={question}>{tell('pick.who')}</h2>
+      <h2 tabindex="-1" bind:this={question}>{t('pick.who')}</h2>
       {#if later && house.count}<div class="pick-early"><later.CannotPay {showtime} {payment} /></div>{/if}
       <TicketQuantityList {selection} />
       {#if hasSpaces(house) || (house.count && selection.spaces)}
@@ -211,30 +210,32 @@
             checked={selection.spaces > 0}
             onchange={({ currentTarget: { checked } }) => whenReady(({ setNeed }) => setNeed(selection, checked))}
           />
-          {tell('pick.wheelchair')}
+          {t('pick.wheelchair')}
         </label>
         {#if selection.spaces}
-          {#await import('./WheelchairSpaceStepper.svelte') then { default: Spaces }}<Spaces {selection} />{:catch}{/await}
+          {#await import('./WheelchairSpaceStepper.svelte') then { default: Spaces }}<Spaces
+              {selection}
+            />{:catch}{/await}
         {/if}
       {/if}
     {/if}
     {#if house.count}
       <button class="button main to-plan" type="button" onclick={() => showPlan(true)}>
-        {canChoose && missing ? tell('pick.choose', { n: size }) : say('look')}
+        {canChoose && missing ? t('pick.choose', { n: size }) : t('look')}
       </button>
     {:else if later && house.areas.length > 1}<later.Areas {selection} {canChoose} />{/if}
     {#if later && lines.length && house.count}<later.Chosen {selection} />{/if}
     {#if selling}
       <div class="small dim">
         {selection.season?.priceNote}
-        {say('prices.whole')}
+        {t('prices.whole')}
         {#if selection.season}<br />{:else}<details>
-            <summary>{tell('voucher.have')}</summary>
+            <summary>{t('voucher.have')}</summary>
             {#if later}<later.PromoCode {selection} />{/if}
           </details>{/if}
         {#if house.count}
           <button class="button quiet small" type="button" onclick={() => (paused = !paused)}>
-            {tell(paused ? 'live.resume' : 'live.pause')}
+            {t(paused ? 'live.resume' : 'live.pause')}
           </button>
         {/if}
       </div>
@@ -243,14 +244,14 @@
 
   {#if house.count}
     {#if !cramped.current}{@render filters()}{/if}
-    <section class="pick-plan" tabindex="-1" bind:this={plan} aria-label={say('plan')}>
+    <section class="pick-plan" tabindex="-1" bind:this={plan} aria-label={t('plan')}>
       <div inert={asList}>
         <SeatMap
           bind:this={map}
           {house}
           {mine}
           {shows}
-          chosenLabel={mine.size ? tell('pick.yours', { n: mine.size }) : ''}
+          chosenLabel={mine.size ? t('pick.yours', { n: mine.size }) : ''}
           chosenIn={(area) => places(lines.filter((line) => line.area === area))}
           ontoggle={(seat) => canChoose && later?.toggleSeat(selection, seat)}
           onsection={(to) => (section = to)}
@@ -269,7 +270,7 @@
     </section>
   {/if}
 
-  <aside class="pick-bar" aria-label={say('cart')}>
+  <aside class="pick-bar" aria-label={t('cart')}>
     {#if later}<later.Notices {selection} {payment} {selling} {soldOut} onadd={add} />
     {:else if selection.refusal}<ProblemBox problem={selection.refusal} retry={() => location.reload()} />{/if}
     {#if canChoose}

@@ -7,7 +7,6 @@
   import { ticketCount } from '$shop/basket/store.svelte';
   import { problemOf } from '$lib/api/problem';
   import { day, time } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
@@ -19,7 +18,7 @@
   import { findBest } from './find-places';
   import NoWheelchairSpaceNotice from './NoWheelchairSpaceNotice.svelte';
   import type { Selection } from './selection.svelte';
-  import { tell } from 'texts:seats';
+  import { t } from 'texts:seats';
 
   type Props = {
     selection: Selection;
@@ -63,18 +62,18 @@
 
 {#if !sells()}
   <div class="note bad" role="status" data-sells="no">
-    <h2>{say('problem.no-majority')}</h2>
-    <p>{say('look.not.buy')}</p>
+    <h2>{t('problem.no-majority')}</h2>
+    <p>{t('look.not.buy')}</p>
   </div>
 {:else if opens && showtime.presales?.length && access && !selection.isEarly}
   <!-- The presale has a notice of its own. -->
 {:else if !selling}
   <div class="note warn">
     <h2>
-      {#if opens}<Filled text={say('state.soon')} when="{day(opens, zone)}, {time(opens, zone)}" />
-      {:else}{say(closed)}{/if}
+      {#if opens}<Filled text={t('state.soon')} when="{day(opens, zone)}, {time(opens, zone)}" />
+      {:else}{t(closed)}{/if}
     </h2>
-    {#if selection.house.count}<p>{tell('look.only')}</p>{/if}
+    {#if selection.house.count}<p>{t('look.only')}</p>{/if}
   </div>
 {:else if tooLittleRoom !== undefined}
   {#await import('./NextSlotNotice.svelte') then { default: NextTime }}
@@ -84,7 +83,7 @@
   {/await}
 {:else if soldOut && !unpaid.length}
   <div class="note warn" data-sold-out>
-    <h2>{say('state.soldout')}</h2>
+    <h2>{t('state.soldout')}</h2>
     <WaitlistLink {showtime} others={!season} />
   </div>
 {:else}
@@ -93,29 +92,29 @@
 {#if access}<access.Notice {selection} {access} />{/if}
 {#each unpaid as ordered (ordered.id)}
   <div class="note good own">
-    {tell('pick.unpaid', { n: ticketCount(ordered) })}
-    <a href="/o/{ordered.order}">{tell('pick.order')}</a>
+    {t('pick.unpaid', { n: ticketCount(ordered) })}
+    <a href="/o/{ordered.order}">{t('pick.order')}</a>
   </div>
 {/each}
 {#if hold}
   <div class="note good own">
     <span>
       <Filled
-        text={tell('pick.held', { n: ticketCount(hold) })}
+        text={t('pick.held', { n: ticketCount(hold) })}
         time={minutes(Math.max(0, Date.parse(hold.expires_at) - now()))}
       />
     </span>
-    {#if !selection.isInBasket || !selling}<a href="/basket">{tell('pick.basket')}</a>{/if}
+    {#if !selection.isInBasket || !selling}<a href="/basket">{t('pick.basket')}</a>{/if}
   </div>
 {/if}
 {#if season}<season.Substitutes {selection} sale={season} />{/if}
 {#if lost.length && !(season && refusal?.showtime)}
   <div class="note warn" role="alert" use:reveal>
-    <h2>{say('lost.title', { n: lost.length })}</h2>
+    <h2>{t('lost.title', { n: lost.length })}</h2>
     <p><Exact text={inWords(lost.map(({ label }) => label)).join('; ')} /></p>
     {#if !soldOut}
       <button class="button small" type="button" onclick={() => findBest(selection, [...lost, ...selection.lines])}>
-        {tell('lost.similar', { n: selection.size })}
+        {t('lost.similar', { n: selection.size })}
       </button>
     {/if}
   </div>
@@ -124,29 +123,29 @@
   <div use:reveal>
     {#if refusal.code === 'orphan-seat'}
       <div class="note warn" role="alert">
-        <h2>{say('problem.orphan-seat')}</h2>
+        <h2>{t('problem.orphan-seat')}</h2>
         {#if refusal.suggestion?.length}
           <p>
-            {say('orphan.instead')}
+            {t('orphan.instead')}
             <Exact text={inWords(refusal.suggestion.map(({ label }) => label)).join('; ')} />
           </p>
-          <button class="button small" type="button" onclick={takeSuggestion}>{say('orphan.repair')}</button>
-        {:else}<p>{say('orphan.more')}</p>{/if}
+          <button class="button small" type="button" onclick={takeSuggestion}>{t('orphan.repair')}</button>
+        {:else}<p>{t('orphan.more')}</p>{/if}
       </div>
     {:else if refusal.code === 'no-wheelchair'}
       <NoWheelchairSpaceNotice {selection} canDropNeed><WaitlistLink {showtime} /></NoWheelchairSpaceNotice>
     {:else if refusal.code === 'too-many-places' && hold && isOffer(hold.id) && selection.size > ticketCount(hold)}
-      <div class="note warn" role="alert"><h2>{tell('pick.offer.limit')}</h2></div>
+      <div class="note warn" role="alert"><h2>{t('pick.offer.limit')}</h2></div>
     {:else if refusal.code === 'too-many-places'}
       {@const n = refusal.max ?? most}
       <div class="note warn" role="alert">
-        <h2>{n < most && selection.types.length > 1 ? tell('pick.type.limit', { n }) : say('max.reached', { n })}</h2>
+        <h2>{n < most && selection.types.length > 1 ? t('pick.type.limit', { n }) : t('max.reached', { n })}</h2>
       </div>
     {:else if refusal.reason === 'too-many-for-voucher'}
-      <div class="note warn" role="alert"><h2>{tell('voucher.limit')}</h2></div>
+      <div class="note warn" role="alert"><h2>{t('voucher.limit')}</h2></div>
     {:else if refusal.code === 'not-on-sale' && refusal.from}
       <div class="note warn" role="alert">
-        <h2><Filled text={say('state.soon')} when="{day(refusal.from, zone)}, {time(refusal.from, zone)}" /></h2>
+        <h2><Filled text={t('state.soon')} when="{day(refusal.from, zone)}, {time(refusal.from, zone)}" /></h2>
       </div>
     {:else if season && refusal.showtime}
       <season.Refusal problem={refusal} offer={season.offer} />
@@ -156,7 +155,7 @@
     {/if}
   </div>
 {/if}
-{#if hold && (lost.length || (refusal && !selection.unanswered))}<p>{tell('pick.unchanged')}</p>{/if}
+{#if hold && (lost.length || (refusal && !selection.unanswered))}<p>{t('pick.unchanged')}</p>{/if}
 
 <style>
   .own {

@@ -13,7 +13,7 @@
   import { addToBasket } from './requests';
   import type { Selection } from './selection.svelte';
   import { placesLine } from './selection-text';
-  import { tell } from 'texts:seats';
+  import { t } from 'texts:seats';
 
   let { selection, title }: { selection: Selection; title: string } = $props();
   const { showtime, hold, lines } = $derived(selection);
@@ -66,22 +66,28 @@
 
 {#if asking === 'leave'}
   <Ask
-    title={tell('pick.leave.ask', { n: places(lines) })}
-    more={tell('pick.leave.more', { places: placesLine(selection) })}
-    not={tell(hold ? 'pick.update' : 'pick.add')}
-    does={tell('pick.leave.anyway')}
+    title={t('pick.leave.ask', { n: places(lines) })}
+    more={t('pick.leave.more', { places: placesLine(selection) })}
+    not={t(hold ? 'pick.update' : 'pick.add')}
+    does={t('pick.leave.anyway')}
     onno={add}
     onyes={() => go('/basket')}
     oncancel={close}
   />
 {:else if asking === 'space'}
-  <WheelchairSpaceDialog {selection} onspaces={backToSpaces} onwithout={goWithout} onneedless={needNone} oncancel={close} />
+  <WheelchairSpaceDialog
+    {selection}
+    onspaces={backToSpaces}
+    onwithout={goWithout}
+    onneedless={needNone}
+    oncancel={close}
+  />
 {:else if asking === 'offer'}
   <Ask
-    title={tell('pick.offer.ask')}
-    more={tell('pick.offer.more')}
-    does={tell('pick.update')}
-    not={tell('pick.offer.keep')}
+    title={t('pick.offer.ask')}
+    more={t('pick.offer.more')}
+    does={t('pick.update')}
+    not={t('pick.offer.keep')}
     onyes={() => send()}
     onno={keepOffer}
   />
@@ -91,10 +97,10 @@
     { startsAt: showtime.starts_at, zone: zone(showtime) },
   ])}
   <Ask
-    title={tell('pick.replace.ask', { old })}
-    more={tell('pick.replace.more', { old })}
-    not={tell('pick.replace.do', { time })}
-    does={tell('pick.replace.keep', { n: others.length })}
+    title={t('pick.replace.ask', { old })}
+    more={t('pick.replace.more', { old })}
+    not={t('pick.replace.do', { time })}
+    does={t('pick.replace.keep', { n: others.length })}
     onno={() => send(others)}
     onyes={() => send()}
     oncancel={close}

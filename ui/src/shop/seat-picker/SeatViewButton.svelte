@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import Poster from '$lib/components/Poster.svelte';
   import type { House } from '$domain/seat-map/house';
 
@@ -26,8 +26,8 @@
   <button
     class="round sight"
     type="button"
-    aria-label={say('sight', { section })}
-    title={say('sight', { section })}
+    aria-label={t('sight', { section })}
+    title={t('sight', { section })}
     onclick={() => dialog?.showModal()}
   >
     <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
@@ -35,9 +35,9 @@
     </svg>
   </button>
   <dialog class="sheet" bind:this={dialog} aria-labelledby="sight">
-    <h2 id="sight">{say('sight', { section })}</h2>
+    <h2 id="sight">{t('sight', { section })}</h2>
     <Poster image={picture} sizes="(min-width: 64rem) 60rem, 94vw" />
-    <form method="dialog"><button class="button">{say('sight.close')}</button></form>
+    <form method="dialog"><button class="button">{t('sight.close')}</button></form>
   </dialog>
 {/if}
 

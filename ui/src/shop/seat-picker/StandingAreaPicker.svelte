@@ -1,17 +1,16 @@
 <!-- Standing and other unreserved areas. The whole party goes to the one that is chosen. -->
 <script lang="ts">
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import UsualPrice from '$lib/components/UsualPrice.svelte';
   import { chooseArea } from './find-places';
   import type { Selection } from './selection.svelte';
-  import { tell } from 'texts:seats';
+  import { t } from 'texts:seats';
 
   let { selection, canChoose }: { selection: Selection; canChoose: boolean } = $props();
 </script>
 
-<div class="chips" role="group" aria-label={tell('pick.areas')}>
+<div class="chips" role="group" aria-label={t('pick.areas')}>
   {#each selection.areas as area (area.id)}
     {@const type = (void selection.offers, selection.house.tiers[area.tier]?.types[0])}
     {@const isSoldOut = !selection.live.availableIn(area) && selection.house.known}
@@ -24,7 +23,7 @@
     >
       {area.name}
       <b>
-        {#if isSoldOut}{say('state.soldout')}{:else if type}<Exact text={money(type.total, true)} />
+        {#if isSoldOut}{t('state.soldout')}{:else if type}<Exact text={money(type.total, true)} />
           <UsualPrice price={type.usual && money(type.usual.total, true)} />{/if}
       </b>
     </button>

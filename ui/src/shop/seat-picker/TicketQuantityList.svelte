@@ -2,14 +2,13 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import { inLanguage } from '$lib/components/brand.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import UsualPrice from '$lib/components/UsualPrice.svelte';
   import { isAccompanied, partyTypes } from '$domain/seat-map/party';
   import { leftText } from '$domain/seat-map/quotas';
   import type { Selection } from './selection.svelte';
-  import { tell } from 'texts:seats';
+  import { t } from 'texts:seats';
 
   let { selection }: { selection: Selection } = $props();
 
@@ -22,9 +21,7 @@
     );
   });
   const priceRange = (from: Schemas['Money'], to: Schemas['Money']) =>
-    from.amount === to.amount
-      ? money(from, true)
-      : tell('pick.range', { from: money(from, true), to: money(to, true) });
+    from.amount === to.amount ? money(from, true) : t('pick.range', { from: money(from, true), to: money(to, true) });
   // The buttons are never `disabled`: a focused button that becomes so loses the focus.
   function step(name: string, by: number): void {
     if (canStep(name, by)) selection.setCount(name, (selection.party[name] ?? 0) + by);
@@ -45,7 +42,7 @@
 <ul class="plain">
   {#each types as { name, description, from, to, usual, left, companion } (name)}
     {@const price = priceRange(from, to)}
-    {@const label = inLanguage(name) || tell('pick.tickets')}
+    {@const label = inLanguage(name) || t('pick.tickets')}
     <li>
       <div>
         <b>{label}</b>
@@ -55,21 +52,16 @@
         </span>
         {#if left !== undefined}<strong class="small">{leftText(left)}</strong>{/if}
         {#if description}<span class="small dim">{inLanguage(description)}</span>
-        {:else if companion}<span class="small dim">{tell('pick.companion')}</span>{/if}
+        {:else if companion}<span class="small dim">{t('pick.companion')}</span>{/if}
       </div>
       <span class="stepper" role="group" aria-label={label}>
-        <button
-          type="button"
-          aria-label={say('fewer')}
-          aria-disabled={!canStep(name, -1)}
-          onclick={() => step(name, -1)}
-        >
+        <button type="button" aria-label={t('fewer')} aria-disabled={!canStep(name, -1)} onclick={() => step(name, -1)}>
           −
         </button>
         <output translate="no">{selection.party[name] ?? 0}</output>
         <button
           type="button"
-          aria-label={say('more.one')}
+          aria-label={t('more.one')}
           aria-disabled={!canStep(name, 1)}
           onclick={() => step(name, 1)}
         >
@@ -80,7 +72,7 @@
   {/each}
 </ul>
 {#if selection.size >= selection.most}<p class="small" role="status">
-    {say('max.reached', { n: selection.most })}
+    {t('max.reached', { n: selection.most })}
   </p>{/if}
 
 <style>

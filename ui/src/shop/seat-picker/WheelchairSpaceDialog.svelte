@@ -3,7 +3,7 @@
   import { freeSpaces, hasSpaces } from '$domain/seat-map/wheelchair-need';
   import Ask from '$shop/waitlist/Ask.svelte';
   import type { Selection } from './selection.svelte';
-  import { tell } from 'texts:seats';
+  import { t } from 'texts:seats';
 
   type Props = {
     selection: Selection;
@@ -15,21 +15,21 @@
   let { selection, onspaces, onwithout, onneedless, oncancel }: Props = $props();
   const isFewer = $derived(selection.chosenSpaces > 0);
   const hasFree = $derived(freeSpaces(selection.house).some((seat) => !selection.seats.has(seat)));
-  const reason = $derived(hasFree ? '' : `${tell(`pick.space.none.${hasSpaces(selection.house) ? 'date' : 'plan'}`)}.`);
+  const reason = $derived(hasFree ? '' : `${t(`pick.space.none.${hasSpaces(selection.house) ? 'date' : 'plan'}`)}.`);
 </script>
 
 <Ask
-  title={tell(isFewer ? 'pick.space.ask.fewer' : 'pick.space.ask')}
+  title={t(isFewer ? 'pick.space.ask.fewer' : 'pick.space.ask')}
   more="{isFewer
-    ? tell('pick.space.ask.some', { n: selection.chosenSpaces, all: selection.spaces })
-    : tell('pick.space.ask.more')} {reason}"
-  not={tell(hasFree ? 'pick.space.show' : 'pick.space.back')}
-  does={tell(isFewer ? 'pick.space.anyway.fewer' : 'pick.space.anyway')}
+    ? t('pick.space.ask.some', { n: selection.chosenSpaces, all: selection.spaces })
+    : t('pick.space.ask.more')} {reason}"
+  not={t(hasFree ? 'pick.space.show' : 'pick.space.back')}
+  does={t(isFewer ? 'pick.space.anyway.fewer' : 'pick.space.anyway')}
   onno={hasFree ? onspaces : oncancel}
   onyes={onwithout}
   {oncancel}
 >
   {#if onneedless}<button class="button quiet" type="button" onclick={onneedless}>
-      {tell('pick.space.needless')}
+      {t('pick.space.needless')}
     </button>{/if}
 </Ask>

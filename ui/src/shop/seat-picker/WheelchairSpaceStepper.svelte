@@ -1,6 +1,6 @@
 <!-- How many of the party need a wheelchair space. -->
 <script lang="ts">
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { WHEELCHAIR } from '$domain/seat-map/house';
   import type { Selection } from './selection.svelte';
   import { setSpaces } from './wheelchair-spaces';
@@ -26,11 +26,11 @@
 
 {#if most > 1 || spaces > 1}
   <div class="row">
-    <span class="small" {id}>{say('only.wheelchair')}</span>
+    <span class="small" {id}>{t('only.wheelchair')}</span>
     <span class="stepper" role="group" aria-labelledby={id}>
-      {@render step('−', say('fewer'), spaces - 1, spaces > 1)}
+      {@render step('−', t('fewer'), spaces - 1, spaces > 1)}
       <output translate="no">{spaces}</output>
-      {@render step('+', say('more.one'), spaces + 1, spaces < most)}
+      {@render step('+', t('more.one'), spaces + 1, spaces < most)}
     </span>
   </div>
 {/if}

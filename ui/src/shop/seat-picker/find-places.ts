@@ -1,12 +1,11 @@
 //! Finding places for the party: filtering the plan, proposing the best of what it shows, and choosing by hand.
-import { say } from '$lib/i18n/words.svelte';
 import { areTogether, bestSeats } from '$domain/seat-map/best';
 import type { Line } from '$domain/seat-map/cart';
 import { type Area, COMPANION, type Tier, WHEELCHAIR } from '$domain/seat-map/house';
 import { freeSpaces } from '$domain/seat-map/wheelchair-need';
 import { type Place, placesOf, withCompanion } from '$domain/seat-map/party';
 import type { Filter, Selection } from './selection.svelte';
-import { tell } from 'texts:seats';
+import { t } from 'texts:seats';
 
 /** The available seats that the filter shows. */
 export function availableSeats({ house, shows, live }: Selection): number[] {
@@ -96,7 +95,7 @@ export function findBest(selection: Selection, like?: Line[], said = '', chairs 
   const preferred = suitable.length ? bestIn(suitable) : [];
   const seats = preferred.length ? preferred : bestIn(tiers);
   if (seats.length) {
-    const apart = areTogether(house, seats) ? '' : say('apart', { n: quantity });
+    const apart = areTogether(house, seats) ? '' : t('apart', { n: quantity });
     selection.choose(
       seats.map((seat) => ({ seat })),
       `${said} ${apart}`.trim(),
@@ -147,10 +146,10 @@ export function toggleSeat(selection: Selection, seat: number): void {
   // A slip of the finger must not part a companion from the wheelchair space.
   const isAccessible = (at = -1) => (selection.house.attributes[at] ?? 0) & (WHEELCHAIR | COMPANION);
   if (isSwap && selection.spaces && !isAccessible(seat) && seated.every((place) => isAccessible(place.seat))) {
-    selection.said = tell('pick.full');
+    selection.said = t('pick.full');
     return;
   }
-  const full = selection.size < selection.most ? tell('pick.moved') : say('max.reached', { n: selection.most });
+  const full = selection.size < selection.most ? t('pick.moved') : t('max.reached', { n: selection.most });
   const givenUp = isSwap && seatToGiveUp(selection, seated, seat);
   chooseByHand(
     selection,

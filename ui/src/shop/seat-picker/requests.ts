@@ -14,7 +14,6 @@ import {
   saveItem,
   substitute,
 } from '$shop/basket/store.svelte';
-import { say } from '$lib/i18n/words.svelte';
 import { go } from '$lib/navigation/router.svelte';
 import { alike, lacking } from '$domain/seat-map/alike';
 import { linesOf, wanted } from '$domain/seat-map/cart';
@@ -24,7 +23,7 @@ import { tiersOf } from '$domain/seat-map/tiers';
 import { placesWith } from './live-seats.svelte';
 import type { Selection } from './selection.svelte';
 import { readQuotas } from '$domain/seat-map/quotas';
-import { tell } from 'texts:seats';
+import { t } from 'texts:seats';
 
 type Body = Schemas['HoldBody'];
 
@@ -38,7 +37,7 @@ async function placeHold(selection: Selection, title: string, places: Body): Pro
   const ask = (proof = {}) => requestHold(id, body, { ...headers, ...proof });
   const hold = await ask().catch(async (error: unknown) => {
     if (problemOf(error).code !== 'proof-required') throw error;
-    selection.said = say('proof.working');
+    selection.said = t('proof.working');
     return (await import('$domain/queue/proof')).withProof(error, ask).finally(() => (selection.said = ''));
   });
   saveItem(
@@ -164,9 +163,9 @@ export async function applyPromoCode(selection: Selection): Promise<string> {
     );
     live.refresh();
     const opensMore = opens.places.length + opens.areas.length + types(opens) > types(showtime);
-    return tell(opensMore ? 'voucher.opens' : 'voucher.good');
+    return t(opensMore ? 'voucher.opens' : 'voucher.good');
   } catch (error) {
-    if (await keptAsGift(selection, problemOf(error))) return tell('voucher.gift');
+    if (await keptAsGift(selection, problemOf(error))) return t('voucher.gift');
     throw error;
   }
 }

@@ -1,7 +1,6 @@
 //! The selection in words: the two lines of the bar.
 import { ticketsTotal } from '$domain/basket/tickets';
 import { money } from '$lib/i18n/format';
-import { say } from '$lib/i18n/words.svelte';
 import { inLanguage } from '$lib/components/brand.svelte';
 import { total } from '$domain/seat-map/cart';
 import { freeSpaces } from '$domain/seat-map/wheelchair-need';
@@ -9,14 +8,14 @@ import { typeIn } from '$domain/seat-map/party';
 import type { Tier } from '$domain/seat-map/tiers';
 import { inWords } from '$domain/showtimes/rows';
 import type { Selection } from './selection.svelte';
-import { tell } from 'texts:seats';
+import { t } from 'texts:seats';
 
 /** The chosen places, or else who is coming. */
 export function placesLine({ lines, types, party, size }: Selection): string {
   const times = (n: number, name: string) => `${n} × ${inLanguage(name)}`;
   if (!lines.length) {
     const coming = types.filter(({ name }) => name && party[name]).map(({ name }) => times(party[name] ?? 0, name));
-    return coming.join(', ') || say('places.n', { n: size });
+    return coming.join(', ') || t('places.n', { n: size });
   }
   const areas = new Map<string, number>();
   for (const { area, label, quantity } of lines)
@@ -29,7 +28,7 @@ export function placesLine({ lines, types, party, size }: Selection): string {
 export function totalLine(selection: Selection): string {
   const { charged, missing, size, filter, house, people, hold, isInBasket, access } = selection;
   const sum = hold && isInBasket ? ticketsTotal(hold) : total(charged);
-  if (sum) return missing ? tell('pick.more', { n: missing }) : money(sum);
+  if (sum) return missing ? t('pick.more', { n: missing }) : money(sum);
   const tier = typeof filter === 'number' && house.tiers[filter];
   const hasSpace = typeof filter === 'number' && freeSpaces(house, [filter]).length > 0;
   const paidBy = (of: Tier, name: string) =>
@@ -38,6 +37,6 @@ export function totalLine(selection: Selection): string {
     ? people.flatMap((name) => paidBy(tier, name) ?? []).map((type) => ({ tier, type, quantity: 1 }))
     : [];
   const price = total(access?.charged(tickets) ?? tickets);
-  if (price) return tell('pick.for', { price: money(price, true), n: size });
-  return house.count ? tell('pick.choose', { n: size }) : say('choose.tickets');
+  if (price) return t('pick.for', { price: money(price, true), n: size });
+  return house.count ? t('pick.choose', { n: size }) : t('choose.tickets');
 }

@@ -25,7 +25,7 @@ import { hasSpaces, isSpace, savedNeed, saveNeed, spacesIn } from '$domain/seat-
 import { allowHeld } from '$domain/seat-map/quotas';
 import type { SeasonSale } from '$shop/subscriptions/sale.svelte';
 import { type LiveSeats, placesWith } from './live-seats.svelte';
-import { tell } from 'texts:seats';
+import { t } from 'texts:seats';
 
 /** The index of a price tier, wheelchair spaces, or everything. */
 export type Filter = number | 'wheelchair' | undefined;
@@ -273,7 +273,7 @@ export class Selection {
     const { proposeAgain, lost, lines } = this;
     const isTaken = ({ seat }: { seat?: number | undefined }) => taken.includes(seat ?? -1);
     this.choose(proposeAgain ? [] : placesOf(lines).filter((place) => !isTaken(place)));
-    if (proposeAgain) proposeAgain(tell('best.again'));
+    if (proposeAgain) proposeAgain(t('best.again'));
     else this.lost = [...lost, ...lines.filter(isTaken)];
   }
 }

@@ -1,13 +1,12 @@
 //! The status line above the plan: how many places the filter shows, and what each person pays.
 import { list, money } from '$lib/i18n/format';
-import { say } from '$lib/i18n/words.svelte';
 import { inLanguage } from '$lib/components/brand.svelte';
 import { once } from '$domain/seat-map/cart';
 import { RESTRICTED, WHEELCHAIR } from '$domain/seat-map/house';
 import { freeSpaces, shortage } from '$domain/seat-map/wheelchair-need';
 import { availableSeats } from './find-places';
 import type { Selection } from './selection.svelte';
-import { tell } from 'texts:seats';
+import { t } from 'texts:seats';
 
 /** More sections than this are not named in the status line. */
 const NAMED_MAX = 2;
@@ -18,12 +17,12 @@ function availability(selection: Selection): string {
   void live.version;
   const isForSpaces = filter === 'wheelchair' || selection.lacksSpace;
   const available = isForSpaces ? freeSpaces(house, tiers) : availableSeats(selection);
-  if (isForSpaces && !available.length) return tell(`pick.space.none.${shortage(house, tiers)}`);
+  if (isForSpaces && !available.length) return t(`pick.space.none.${shortage(house, tiers)}`);
   const areas = isForSpaces ? [] : selection.areas;
   const n = areas.reduce((sum, area) => sum + live.availableIn(area), available.length);
   const sections = available.map((seat) => house.sections[house.section[seat] ?? 0]?.name ?? '');
   const names = [...new Set([...sections, ...areas.filter((area) => live.availableIn(area)).map(({ name }) => name)])];
-  const count = tell(isForSpaces ? 'pick.spaces' : areas.length ? 'pick.places' : 'pick.seats', { n });
+  const count = t(isForSpaces ? 'pick.spaces' : areas.length ? 'pick.places' : 'pick.seats', { n });
   return names.length && names.length <= NAMED_MAX ? `${count}: ${list(names)}` : count;
 }
 
@@ -46,13 +45,13 @@ function prices({ charged: lines, people, types, lacksSpace, chosenSpaces }: Sel
   const has = (attribute: number) => lines.some(({ attributes }) => attributes & attribute);
   const fees = once(lines);
   return [
-    ...[...counts.values()].map((count) => tell('pick.each', count)),
-    fees.amount && tell('pick.fee', { price: money(fees, true) }),
-    has(RESTRICTED) && say('seat.restricted'),
-    has(WHEELCHAIR) && say('seat.wheelchair'),
-    lacksSpace && !chosenSpaces && tell('pick.space.lacking'),
+    ...[...counts.values()].map((count) => t('pick.each', count)),
+    fees.amount && t('pick.fee', { price: money(fees, true) }),
+    has(RESTRICTED) && t('seat.restricted'),
+    has(WHEELCHAIR) && t('seat.wheelchair'),
+    lacksSpace && !chosenSpaces && t('pick.space.lacking'),
     ...lacking.map(
-      ({ name, companion }) => (!companion || chosenSpaces) && tell('pick.no.type', { type: inLanguage(name) }),
+      ({ name, companion }) => (!companion || chosenSpaces) && t('pick.no.type', { type: inLanguage(name) }),
     ),
   ]
     .filter(Boolean)

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy, type Snippet, untrack } from 'svelte';
   import { day } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { partsOf } from '$domain/showtimes/night-slots';
   import { dayLines, hasEarlier, type Picked, SlotPicker } from '$domain/showtimes/slot-picker';
@@ -31,11 +31,11 @@
   }
 </script>
 
-<h2>{say('slots.title')}</h2>
+<h2>{t('slots.title')}</h2>
 <div class="slot-picker">
-  <div class="slot-days" role="group" aria-label={say('showtimes')}>
+  <div class="slot-days" role="group" aria-label={t('showtimes')}>
     {#if hasEarlier(picked)}
-      <button class="chip" type="button" onclick={() => picker.showEarlier()}>{say('slots.earlier')}</button>
+      <button class="chip" type="button" onclick={() => picker.showEarlier()}>{t('slots.earlier')}</button>
     {/if}
     {#each picked.days as one (one)}
       <button class="chip" type="button" aria-pressed={one === picked.day} onclick={() => picker.choose(one)}>
@@ -43,7 +43,7 @@
       </button>
     {/each}
     {#if picked.next}
-      <button class="chip" type="button" onclick={() => picker.choose(picked.next ?? '')}>{say('slots.later')}</button>
+      <button class="chip" type="button" onclick={() => picker.choose(picked.next ?? '')}>{t('slots.later')}</button>
     {:else if picked.isListing}
       <!-- These keep the times from moving under a finger while the days arrive. -->
       {#each { length: WEEK + 1 - picked.days.length }, n (n)}<span class="chip"></span>{/each}
@@ -51,13 +51,13 @@
   </div>
   {#if picked.next || picked.isListing || hasEarlier(picked)}
     <label class="field">
-      <span>{say('slots.date')}</span>
+      <span>{t('slots.date')}</span>
       <input type="date" min={picked.firstDay} onchange={(e) => picker.choose(e.currentTarget.value)} />
     </label>
   {/if}
   {#if picked.problem}<ProblemBox problem={picked.problem} retry={() => picker.choose(picked.day)} />{/if}
   <h3 aria-live="polite">{day(picked.day, 'UTC')}</h3>
-  {#if picked.slots && !picked.slots.length}<p role="status">{say('slots.none')}</p>{/if}
+  {#if picked.slots && !picked.slots.length}<p role="status">{t('slots.none')}</p>{/if}
   <div class="slots" aria-busy={!picked.slots && !picked.problem}>
     {#each partsOf(picked.day, picked.slots ?? [], picked.night) as { title, slots } (title)}
       {#if title}<h4>{title}</h4>{/if}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { list } from '$lib/i18n/format';
   import { brand, phone } from '$lib/components/brand.svelte';
-  import { tell } from 'texts:unpayable';
+  import { t } from 'texts:unpayable';
 
   type Props = {
     /** How many days before a date it is too late for a bank transfer. */
@@ -19,10 +19,10 @@
 <div class="note warn" role="status" data-unpayable>
   <p>
     {#if dates.length}
-      {tell('unpayable.late', { dates: list(dates) })}
-      {#if hasRest}{tell('unpayable.rest')}{/if}
-      {tell('unpayable.gift')}
-    {:else}{days ? tell('unpayable.near', { n: days }) : tell('unpayable.none')}{/if}
+      {t('unpayable.late', { dates: list(dates) })}
+      {#if hasRest}{t('unpayable.rest')}{/if}
+      {t('unpayable.gift')}
+    {:else}{days ? t('unpayable.near', { n: days }) : t('unpayable.none')}{/if}
   </p>
   {#if number || email}
     <p class="row" translate="no">

@@ -5,7 +5,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import { byNumber, seatNotes } from '$domain/showtimes/rows';
   import { placesLine, typeOf, whenOf } from './subscription-text';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   type Dates = NonNullable<Schemas['Hold']['package']>['dates'];
   let { hold, dates }: { hold: Schemas['Hold']; dates: Dates } = $props();
@@ -20,16 +20,16 @@
     <li class="seat">
       <span>
         <strong><Exact text={placesLine([seat])} /></strong><br />
-        <span class="small">{[tell('season.ticket'), typeOf(seat), seatNotes(seat)].filter(Boolean).join(' · ')}</span>
+        <span class="small">{[t('season.ticket'), typeOf(seat), seatNotes(seat)].filter(Boolean).join(' · ')}</span>
       </span>
       <span class="num"><Exact text={money(seat.price, true)} /></span>
     </li>
   {/each}
 </ul>
-<p class="small dim">{tell('season.held.fees')}</p>
+<p class="small dim">{t('season.held.fees')}</p>
 {#if changed.length}
   <div class="note warn small" data-substitutes>
-    <strong>{tell('season.held.other', { n: changed.length })}</strong>
+    <strong>{t('season.held.other', { n: changed.length })}</strong>
     <ul class="plain">
       {#each changed as date (date.showtime)}
         <li>
@@ -44,7 +44,7 @@
   </div>
 {/if}
 <details class="small">
-  <summary>{tell('season.held.all', { n: dates.length })}</summary>
+  <summary>{t('season.held.all', { n: dates.length })}</summary>
   <ol class="plain">
     {#each dates as date (date.showtime)}
       <li>

@@ -4,7 +4,7 @@
   import type { OpenOrder } from '$shop/orders/open-order.svelte';
   import { renewalLink } from '$lib/navigation/router.svelte';
   import { hasEnded, nextEvening, type SeasonTicket } from './season-showtimes';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   let { open, order, tickets }: { open: OpenOrder; order: string; tickets: SeasonTicket[] } = $props();
   const ticket = $derived(tickets.find(({ continuing, state }) => continuing && state === 'active'));
@@ -17,26 +17,26 @@
 </script>
 
 {#snippet nextSeason({ package_name: name, code }: NonNullable<typeof renewed>)}
-  {tell('season.cancel.renewed', { name })} <a href={renewalLink(code)}>{tell('season.renew.go')}</a>
+  {t('season.cancel.renewed', { name })} <a href={renewalLink(code)}>{t('season.renew.go')}</a>
 {/snippet}
 
 {#if hasEnded(tickets)}
   <p class="note" data-ended>
-    <strong>{tell('season.ended')}</strong>
-    {#if hasDatesLeft}{tell('season.ended.valid')}{/if}
+    <strong>{t('season.ended')}</strong>
+    {#if hasDatesLeft}{t('season.ended.valid')}{/if}
     {#if renewed}{@render nextSeason(renewed)}{/if}
     {#if hasDatesLeft && tickets.some(({ continuing }) => continuing) && !open.keptAt}
-      <a class="no-print" href={cancelLink}>{tell('season.ended.early')}</a>
+      <a class="no-print" href={cancelLink}>{t('season.ended.early')}</a>
     {/if}
   </p>
 {:else if ticket && !open.keptAt}
   <div class="row no-print" data-continuing>
     {#if renewed}<p class="small">{@render nextSeason(renewed)}</p>
     {:else if !ticket.renewal || ticket.renewal.state === 'open'}<p class="small dim">
-        {tell('season.continues')}
+        {t('season.continues')}
       </p>{/if}
     <a class="button small" href={cancelLink}>
-      {tell('season.cancel')}
+      {t('season.cancel')}
     </a>
   </div>
 {/if}

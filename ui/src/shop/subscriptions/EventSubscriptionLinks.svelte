@@ -3,7 +3,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import { datesLine, priceLine, savingLine } from './subscription-text';
   import { includedDates, offerLink, readOffers } from '$domain/subscriptions/offer';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   let { event }: { event: string } = $props();
   // The event's page is complete without them.
@@ -13,7 +13,7 @@
 {#await loading then offers}
   {#each offers.filter((offer) => includedDates(offer).some((date) => date.event === event)) as offer (offer.id)}
     <p class="note" data-part-of>
-      <a href={offerLink(offer)}><strong>{tell('season.part', { name: offer.name })}</strong></a><br />
+      <a href={offerLink(offer)}><strong>{t('season.part', { name: offer.name })}</strong></a><br />
       <span class="small">
         {datesLine(includedDates(offer))} · <Exact text={priceLine(offer)} />
         {#if savingLine(offer)}· {savingLine(offer)}{/if}

@@ -5,7 +5,7 @@
   import { renewalLink } from '$lib/navigation/router.svelte';
   import { deadline } from './subscription-text';
   import type { SeasonTicket } from './season-showtimes';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   type Renewal = Pick<NonNullable<SeasonTicket['renewal']>, 'state' | 'package_name' | 'answer_by' | 'code'>;
   let { renewal, zone }: { renewal: Renewal; zone: string } = $props();
@@ -14,14 +14,14 @@
 
 <div class="note row no-print" class:warn={isOpen} data-renewal>
   <p class="small">
-    <strong>{tell(isOpen ? 'season.renew' : 'season.renew.next', { name: renewal.package_name })}</strong>
+    <strong>{t(isOpen ? 'season.renew' : 'season.renew.next', { name: renewal.package_name })}</strong>
     <!-- Somebody who has not been told keeps their seats past the deadline. -->
     {#if isOpen && renewal.answer_by && Date.parse(renewal.answer_by) > now()}
-      <br /><Filled text={tell('season.renew.by')} when={deadline(renewal.answer_by, zone)} />
+      <br /><Filled text={t('season.renew.by')} when={deadline(renewal.answer_by, zone)} />
     {/if}
-    {#if !renewal.code}<br />{tell('season.renew.proof')}{/if}
+    {#if !renewal.code}<br />{t('season.renew.proof')}{/if}
   </p>
-  <a class="button small" class:main={isOpen} href={renewalLink(renewal.code)}>{tell('season.renew.go')}</a>
+  <a class="button small" class:main={isOpen} href={renewalLink(renewal.code)}>{t('season.renew.go')}</a>
 </div>
 
 <style>

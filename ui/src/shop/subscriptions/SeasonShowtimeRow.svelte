@@ -3,12 +3,10 @@
   import { tick } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
   import { money, sum } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import type { OpenOrder } from '$shop/orders/open-order.svelte';
   import { posterFile } from '$shop/orders/store-offline';
   import PassOn from '$shop/ticket-transfers/PassOn.svelte';
   import TicketTakeBackButton from '$shop/ticket-transfers/TicketTakeBackButton.svelte';
-  import { tell as tellTickets } from 'texts:tickets';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
@@ -16,7 +14,7 @@
   import { seatNotes } from '$domain/showtimes/rows';
   import { labelsLine, placesLine, whenOf } from './subscription-text';
   import { type Evening, type Night, soldSeats } from './season-showtimes';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions+tickets';
 
   type Order = Schemas['Order'];
   type Form = 'pass' | 'give' | 'refund' | 'extras';
@@ -48,14 +46,14 @@
   const isAway = $derived(!evenings.some(({ status }) => ['upcoming', 'used', 'past'].includes(status)));
 
   function tagOf({ status, holder, exchanged_from: from, other_seat }: Evening): string {
-    if (status === 'passed_on') return tell('season.is.passed_on', { name: holder?.name ?? '' });
-    if (status === 'returned') return tell('season.is.returned');
-    if (status !== 'upcoming' && status !== 'past') return tell(`season.was.${status}`);
+    if (status === 'passed_on') return t('season.is.passed_on', { name: holder?.name ?? '' });
+    if (status === 'returned') return t('season.is.returned');
+    if (status !== 'upcoming' && status !== 'past') return t(`season.was.${status}`);
     if (from && from.showtime !== first.showtime) {
       const when = whenOf({ starts_at: from.starts_at, zone: first.zone });
-      return tell('season.is.changed', { when: from.title === first.title ? when : `${from.title}, ${when}` });
+      return t('season.is.changed', { when: from.title === first.title ? when : `${from.title}, ${when}` });
     }
-    return other_seat ? tell('season.is.other') : '';
+    return other_seat ? t('season.is.other') : '';
   }
   function noteOf(evening: Evening, group: Evening[]): string {
     const { status, holder, paid, card_admits } = evening;
@@ -65,13 +63,13 @@
         paid.currency,
       ),
     );
-    if (status === 'passed_on') return tell('season.note.passed_on', { name: holder?.name ?? '', n: group.length });
+    if (status === 'passed_on') return t('season.note.passed_on', { name: holder?.name ?? '', n: group.length });
     if (status === 'returned' && ticketsOf(group).some(({ resale }) => resale === 'wanted_back'))
-      return tell('season.note.wanted_back');
-    if (status === 'returned') return tell('season.note.returned', { sum: share, n: group.length });
-    if (status === 'resold' || status === 'refunded' || status === 'postponed') return tell(`season.note.${status}`);
+      return t('season.note.wanted_back');
+    if (status === 'returned') return t('season.note.returned', { sum: share, n: group.length });
+    if (status === 'resold' || status === 'refunded' || status === 'postponed') return t(`season.note.${status}`);
     if (status !== 'upcoming') return '';
-    return !card_admits ? tell('season.own.ticket') : group.some(tagOf) ? tell('season.note.card') : '';
+    return !card_admits ? t('season.own.ticket') : group.some(tagOf) ? t('season.note.card') : '';
   }
 
   function toggle(wanted: Form, button: HTMLElement): void {
@@ -140,14 +138,14 @@
           <Exact text={placesLine(group)} />{#if notes}{` (${notes})`}{/if}
           {#if moved.length}
             {@const sold = labelsLine(moved.map((one) => one.sold))}
-            <br /><Filled text={tell('season.note.moved')} {sold} seats={placesLine(moved)} />
+            <br /><Filled text={t('season.note.moved')} {sold} seats={placesLine(moved)} />
           {/if}
           {#if note}<br /><span class="dim">{note}</span>{/if}
         </p>
       {/each}
       {#if own[0]}
-        <a class="dim no-print" href="/t/{own[0].id}" aria-label="{tell('season.show', { n: own.length })}: {about}">
-          {tell('season.show', { n: own.length })}
+        <a class="dim no-print" href="/t/{own[0].id}" aria-label="{t('season.show', { n: own.length })}: {about}">
+          {t('season.show', { n: own.length })}
         </a>
       {/if}
     </div>
@@ -162,15 +160,15 @@
         <a
           class="button small"
           href="/o/{order.id}?change={first.showtime}&season={subscription}{open.token && `#${open.token}`}"
-          aria-label="{tell('season.change')}: {about}"
+          aria-label="{t('season.change')}: {about}"
         >
-          {tell('season.change')}
+          {t('season.change')}
         </a>
       {/if}
-      {#if open.allowsExtras(first.showtime)}{@render opens('extras', tellTickets('extras.add'))}{/if}
-      {#if own.length}{@render opens('pass', tell('season.pass'))}{/if}
-      {#if allows('resale')}{@render opens('give', tell('season.give'))}{/if}
-      {#if refundable.length}{@render opens('refund', say('return'))}{/if}
+      {#if open.allowsExtras(first.showtime)}{@render opens('extras', t('extras.add'))}{/if}
+      {#if own.length}{@render opens('pass', t('season.pass'))}{/if}
+      {#if allows('resale')}{@render opens('give', t('season.give'))}{/if}
+      {#if refundable.length}{@render opens('refund', t('return'))}{/if}
       {#each passed as ticket (ticket.id)}
         <TicketTakeBackButton
           {ticket}
@@ -181,7 +179,7 @@
         />
       {/each}
       {#if offered.length}
-        {@const label = tell(passed.length ? 'season.withdraw.sale' : 'season.withdraw')}
+        {@const label = t(passed.length ? 'season.withdraw.sale' : 'season.withdraw')}
         <button
           class="button small"
           type="button"
@@ -199,13 +197,13 @@
     <div role="status">
       {#if isTakenBack && !work.problem}
         <p class="note good small">
-          <Filled text={tell(movedOf(own).length ? 'season.taken.moved' : 'season.taken')} seats={placesLine(own)} />
+          <Filled text={t(movedOf(own).length ? 'season.taken.moved' : 'season.taken')} seats={placesLine(own)} />
         </p>
       {/if}
     </div>
     {#if form === 'pass'}
       <div class="note">
-        <PassOn isBare tickets={own} more={tell('season.pass.more')} {nameOf} {headers} onpassed={showPassed} />
+        <PassOn isBare tickets={own} more={t('season.pass.more')} {nameOf} {headers} onpassed={showPassed} />
       </div>
     {:else if form === 'give' && changes && options}
       <changes.ResaleForm
@@ -214,8 +212,8 @@
         {options}
         {headers}
         {nameOf}
-        how={tell('season.give.more')}
-        refundLabel={say('return')}
+        how={t('season.give.more')}
+        refundLabel={t('return')}
         onchanged={() => open.load()}
         onclose={close}
       />

@@ -4,7 +4,6 @@
   import { asAddress } from '$lib/api/pictures';
   import { dayKey, time } from '$lib/i18n/format';
   import { language } from '$lib/i18n/words.svelte';
-  import { say } from 'texts:order';
   import type { OpenOrder } from '$shop/orders/open-order.svelte';
   import { posterFile } from '$shop/orders/store-offline';
   import Ask from '$shop/waitlist/Ask.svelte';
@@ -17,7 +16,7 @@
   import { seatNotes } from '$domain/showtimes/rows';
   import { placesLine, typeOf, whenOf } from './subscription-text';
   import { type Evening, nextEvening, type SeasonTicket } from './season-showtimes';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:order+subscriptions';
 
   type Props = { open: OpenOrder; tickets: SeasonTicket[]; href: string | undefined; now: number };
   let { open, tickets, href, now }: Props = $props();
@@ -70,7 +69,7 @@
   >
     <div class="name">
       {#if href}<h3><a {href}>{ticket.package_name}</a></h3>{:else}<h2>{ticket.package_name}</h2>{/if}
-      <p class="small">{[tell('season.ticket'), ticket.name].filter(Boolean).join(' · ')}</p>
+      <p class="small">{[t('season.ticket'), ticket.name].filter(Boolean).join(' · ')}</p>
     </div>
     {#if next}
       {#if posterFile(event)}<img
@@ -80,19 +79,19 @@
           style:background-color={event?.images?.[0]?.color}
         />{/if}
       <p class="small next" data-next>
-        {tell('season.next', { when: howSoon(next) })}
+        {t('season.next', { when: howSoon(next) })}
         <strong class="title">{next.title}</strong>
         <strong><Exact text={whenOf(next)} /></strong><br />{next.venue_name}
-        {#if doors}<br /><Filled text={say('doors.open')} time={time(doors, next.zone)} />{/if}
+        {#if doors}<br /><Filled text={t('doors.open')} time={time(doors, next.zone)} />{/if}
         {#if next.other_seat}<br /><strong>
-            <Filled text={tell('season.sits')} seats={placesLine([next])} />
+            <Filled text={t('season.sits')} seats={placesLine([next])} />
           </strong>{/if}
       </p>
-    {:else}<p class="small next">{tell('season.next.none')}</p>{/if}
+    {:else}<p class="small next">{t('season.next.none')}</p>{/if}
   </div>
   <div class="stub">
     {#if tickets.length > 1}
-      <div class="chips no-print" role="group" aria-label={tell('season.card.for')}>
+      <div class="chips no-print" role="group" aria-label={t('season.card.for')}>
         {#each tickets as one (one.id)}
           <button class="chip" type="button" aria-pressed={one === ticket} onclick={() => (chosen = one.id)}>
             <Exact text={nameOf(one)} />
@@ -101,8 +100,8 @@
       </div>
     {/if}
     <div class="code" class:blank={!code} data-card={ticket.id}>
-      {#if code}<img src={asAddress(code)} alt={tell('season.card.code', { seat: nameOf(ticket) })} />
-      {:else if !ticket.card.code}{tell('season.card.none')}{/if}
+      {#if code}<img src={asAddress(code)} alt={t('season.card.code', { seat: nameOf(ticket) })} />
+      {:else if !ticket.card.code}{t('season.card.none')}{/if}
     </div>
     <p>
       <strong class="title"><Exact text={placesLine([ticket])} /></strong>
@@ -110,11 +109,11 @@
     </p>
     {#if next?.status === 'upcoming' && !next.card_admits}
       <p class="note warn small">
-        {tell('season.own.ticket')} <a href="/t/{next.ticket}">{tell('season.show', { n: 1 })}</a>
+        {t('season.own.ticket')} <a href="/t/{next.ticket}">{t('season.show', { n: 1 })}</a>
       </p>
     {/if}
     <p class="small dim">
-      {tell('season.card.more')}<br /><Filled text={say('order.reference')} reference={ticket.booking_reference} />
+      {t('season.card.more')}<br /><Filled text={t('order.reference')} reference={ticket.booking_reference} />
     </p>
   </div>
 </div>
@@ -126,23 +125,23 @@
       {/await}
     {/if}
     <button class="button small" type="button" disabled={work.busy} onclick={print}>
-      {tell('season.print', { n: open.seasonTickets.length })}
+      {t('season.print', { n: open.seasonTickets.length })}
     </button>
     <button class="button quiet small" type="button" onclick={() => (isAsking = !work.busy)}>
-      {tell('season.lost')}
+      {t('season.lost')}
     </button>
   </div>
 {/if}
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
 <div role="status">
-  {#if replaced === ticket.id}<p class="note good no-print">{tell('season.lost.done')}</p>{/if}
+  {#if replaced === ticket.id}<p class="note good no-print">{t('season.lost.done')}</p>{/if}
 </div>
 {#if isAsking}
   <Ask
-    title={tell('season.lost.ask', { seat: nameOf(ticket) })}
-    more={tell('season.lost.more')}
-    does={tell('season.lost.do')}
-    not={tell('season.lost.keep')}
+    title={t('season.lost.ask', { seat: nameOf(ticket) })}
+    more={t('season.lost.more')}
+    does={t('season.lost.do')}
+    not={t('season.lost.keep')}
     onyes={replace}
     onno={() => (isAsking = false)}
   />

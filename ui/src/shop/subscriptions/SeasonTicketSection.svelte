@@ -14,7 +14,7 @@
   import RenewalInvitationNotice from './RenewalInvitationNotice.svelte';
   import SeasonShowtimeRow from './SeasonShowtimeRow.svelte';
   import { allowanceOf, countToCome, hasEnded, nightsOf, renewalOf } from './season-showtimes';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   type Order = Schemas['Order'];
   type Props = {
@@ -41,13 +41,13 @@
     const texts = [];
     if (exchanges?.left) {
       const { left, freeLeft, max, fee, until_minutes_before_start: minutes } = exchanges;
-      texts.push(tell(freeLeft === left ? 'season.left.free' : 'season.left', { left, n: max }));
+      texts.push(t(freeLeft === left ? 'season.left.free' : 'season.left', { left, n: max }));
       if (freeLeft < left)
-        texts.push(tell(freeLeft ? 'season.left.later' : 'season.left.fee', { n: freeLeft, fee: money(fee, true) }));
-      if (minutes) texts.push(tell('season.left.until', { period: noticePeriod(minutes, language()) }));
-    } else if (exchanges) texts.push(tell('season.left.none'));
-    if (returns) texts.push(tell('season.left.returns', { n: returns }));
-    if (differs) texts.push(tell('season.left.differs'));
+        texts.push(t(freeLeft ? 'season.left.later' : 'season.left.fee', { n: freeLeft, fee: money(fee, true) }));
+      if (minutes) texts.push(t('season.left.until', { period: noticePeriod(minutes, language()) }));
+    } else if (exchanges) texts.push(t('season.left.none'));
+    if (returns) texts.push(t('season.left.returns', { n: returns }));
+    if (differs) texts.push(t('season.left.differs'));
     return texts.join(' ');
   });
 </script>
@@ -63,12 +63,12 @@
   {/if}
   {#if past.length}
     <details class="small" data-past>
-      <summary>{tell('season.past', { n: past.length })}</summary>
+      <summary>{t('season.past', { n: past.length })}</summary>
       <ol class="plain stack">
         {#each past as { first, evenings } (first.showtime)}
           {@const fates = new Set(
             evenings.flatMap(({ status }) =>
-              status === 'upcoming' || status === 'past' ? [] : tell(`season.was.${status}`),
+              status === 'upcoming' || status === 'past' ? [] : t(`season.was.${status}`),
             ),
           )}
           <li>
@@ -89,11 +89,11 @@
     <ContinuingPackageNotice {open} order={order.id} {tickets} />
     {#if href}
       <details>
-        <summary>{toCome ? tell('season.coming.change', { n: toCome }) : tell('season.over')}</summary>
+        <summary>{toCome ? t('season.coming.change', { n: toCome }) : t('season.over')}</summary>
         {@render dates()}
       </details>
     {:else}
-      <h2>{toCome ? tell('season.coming', { n: toCome }) : tell('season.over')}</h2>
+      <h2>{toCome ? t('season.coming', { n: toCome }) : t('season.over')}</h2>
       {@render dates()}
     {/if}
   </article>

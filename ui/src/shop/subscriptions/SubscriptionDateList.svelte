@@ -5,7 +5,7 @@
   import Poster from '$lib/components/Poster.svelte';
   import { whenOf } from './subscription-text';
   import type { Offer } from '$domain/subscriptions/offer';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   type Shown = Offer['dates'][number] & { postponed?: boolean };
   let { dates, about }: { dates: Shown[]; about?: Snippet<[Shown]> } = $props();
@@ -20,9 +20,9 @@
         <b><Exact text={whenOf(date)} /></b>
         <h3><a href="/e/{date.event}">{date.title}</a></h3>
         {#if date.summary}<p class="dim">{date.summary}</p>{/if}
-        {#if date.status !== 'included'}<p class="tag">{tell(`season.out.${date.status}`)}</p>
+        {#if date.status !== 'included'}<p class="tag">{t(`season.out.${date.status}`)}</p>
         {:else if date.other_venue}<p class="tag warn">
-            {tell('season.elsewhere', { venue: date.venue_name ?? '' })}
+            {t('season.elsewhere', { venue: date.venue_name ?? '' })}
           </p>{/if}
         {@render about?.(date)}
       </div>

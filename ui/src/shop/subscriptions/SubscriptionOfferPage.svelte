@@ -3,7 +3,6 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { now } from '$lib/api/now.svelte';
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import { inLanguage } from '$lib/components/brand.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
@@ -17,7 +16,7 @@
   import SubscriptionPerkList from './SubscriptionPerkList.svelte';
   import { refundRule, renewalRule } from './terms-text';
   import SeasonPosterWall from './SeasonPosterWall.svelte';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   let { offer }: { offer: Offer } = $props();
   /** A longer description stands below the dates. */
@@ -33,7 +32,7 @@
   printOn('whole', () => posters[0]);
 </script>
 
-{#snippet choose()}<a class="button main" href={seatsLink(offer.id)}>{tell('season.choose')}</a>{/snippet}
+{#snippet choose()}<a class="button main" href={seatsLink(offer.id)}>{t('season.choose')}</a>{/snippet}
 
 <section class="paper lit">
   <div class="wrap series" class:pictured={posters.length}>
@@ -43,7 +42,7 @@
     <div class="hero-text">
       <h1 class="show-title" style:--letters={letters(offer.name)}>{offer.name}</h1>
       {#if description && description.length <= SHORT_MAX}<p class="say">{description}</p>{/if}
-      <p class="small"><strong>{tell('season.kind')}</strong><br />{datesLine(included)}<br />{venuesLine(included)}</p>
+      <p class="small"><strong>{t('season.kind')}</strong><br />{datesLine(included)}<br />{venuesLine(included)}</p>
       {#if included.length}
         <p class="price"><b><Exact text={priceLine(offer)} /></b> <span class="small">{savingLine(offer)}</span></p>
       {/if}
@@ -60,20 +59,20 @@
 
 <div class="wrap sections">
   <section>
-    <h2>{tell('season.your', { n: included.length || offer.dates.length })}</h2>
+    <h2>{t('season.your', { n: included.length || offer.dates.length })}</h2>
     {#if latecomerLine(offer)}<p class="note" data-latecomer>{latecomerLine(offer)}</p>{/if}
     <SubscriptionDateList dates={[...included, ...offer.dates.filter((date) => !included.includes(date))]} />
   </section>
   {#if description.length > SHORT_MAX}
     <section>
-      <h2>{say('about')}</h2>
+      <h2>{t('about')}</h2>
       <p class="about">{description}</p>
     </section>
   {/if}
   {#if included.length}
     <section>
-      <h2>{tell('season.prices')}</h2>
-      <p class="dim">{tell('season.prices.all', { n: included.length })} {say('prices.whole')} {tell('season.seat')}</p>
+      <h2>{t('season.prices')}</h2>
+      <p class="dim">{t('season.prices.all', { n: included.length })} {t('prices.whole')} {t('season.seat')}</p>
       <ul class="plain bands" data-prices>
         {#each bandsOf(offer) as band (band.id)}
           <li class="panel">
@@ -82,15 +81,15 @@
               {@const saving = savingOf(price)}
               <p class="fare">
                 <span>
-                  {typeOf(price) || tell('season.ticket')}
+                  {typeOf(price) || t('season.ticket')}
                   {#if saving.amount}<span class="small dim">
-                      <Filled text={tell('season.singly')} price={money(price.single_price, true)} />
+                      <Filled text={t('season.singly')} price={money(price.single_price, true)} />
                     </span>{/if}
                 </span>
                 <span>
                   <b><Exact text={money(price.current_price, true)} /></b>
                   {#if saving.amount}<span class="small saves">
-                      <Filled text={tell('season.save')} sum={money(saving, true)} />
+                      <Filled text={t('season.save')} sum={money(saving, true)} />
                     </span>{/if}
                 </span>
               </p>
@@ -98,21 +97,21 @@
           </li>
         {/each}
       </ul>
-      {#if offer.prices.some((price) => savingOf(price).amount)}<p class="small dim">{tell('season.save.fees')}</p>{/if}
+      {#if offer.prices.some((price) => savingOf(price).amount)}<p class="small dim">{t('season.save.fees')}</p>{/if}
       {#if isOpen}<p>{@render choose()}</p>{/if}
     </section>
     <section>
-      <h2>{tell('season.perks')}</h2>
+      <h2>{t('season.perks')}</h2>
       <SubscriptionPerkList {offer} />
       <p class="small dim">{refundRule(offer)}</p>
     </section>
   {/if}
   <section>
-    <h2>{tell('season.already')}</h2>
+    <h2>{t('season.already')}</h2>
     <p class="row">
-      <a class="button small" href="/renew?of={offer.organization}">{tell('season.renew.code')}</a>
+      <a class="button small" href="/renew?of={offer.organization}">{t('season.renew.code')}</a>
       {#if offer.continuing}<a class="button small" href="/withdraw?cancel&of={offer.organization}">
-          {tell('season.cancel')}
+          {t('season.cancel')}
         </a>{/if}
     </p>
   </section>

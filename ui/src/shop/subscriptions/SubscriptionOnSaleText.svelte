@@ -1,7 +1,7 @@
 <!-- When a subscription goes on sale, or that it is not on sale. -->
 <script lang="ts">
   import { day, time } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import Filled from '$lib/components/Filled.svelte';
   import type { Offer } from '$domain/subscriptions/offer';
 
@@ -11,6 +11,6 @@
 </script>
 
 <b role="status">
-  {#if sale === 'not_yet' && from}<Filled text={say('state.soon')} when="{day(from, zone)}, {time(from, zone)}" />
-  {:else}{say(sale === 'over' ? 'state.over' : 'notselling')}{/if}
+  {#if sale === 'not_yet' && from}<Filled text={t('state.soon')} when="{day(from, zone)}, {time(from, zone)}" />
+  {:else}{t(sale === 'over' ? 'state.over' : 'notselling')}{/if}
 </b>

@@ -5,7 +5,7 @@
   import { list } from '$lib/i18n/format';
   import { includedDates, type Offer } from '$domain/subscriptions/offer';
   import { exchangeRule, returnRule } from './terms-text';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   let { offer }: { offer: Offer } = $props();
   /** Without a rule of its own, a subscription follows those of its events. */
@@ -18,9 +18,9 @@
     return distinct.filter(Boolean).map((text) => (distinct.length > 1 ? `${titles(text)}: ${text}` : text));
   });
   const perks = $derived([
-    { title: tell('season.change'), texts: exchanges, icon: 'M4 8h14m-4-4 4 4-4 4M20 16H6m4-4-4 4 4 4' },
-    { title: tell('season.pass'), texts: [tell('season.perk.pass.more')], icon: 'M21 3 10 14M21 3l-7 18-4-7-7-4z' },
-    { title: tell('season.give'), texts: [returnRule(offer)], icon: 'M9 14 4 9l5-5M4 9h10a6 6 0 0 1 0 12h-3' },
+    { title: t('season.change'), texts: exchanges, icon: 'M4 8h14m-4-4 4 4-4 4M20 16H6m4-4-4 4 4 4' },
+    { title: t('season.pass'), texts: [t('season.perk.pass.more')], icon: 'M21 3 10 14M21 3l-7 18-4-7-7-4z' },
+    { title: t('season.give'), texts: [returnRule(offer)], icon: 'M9 14 4 9l5-5M4 9h10a6 6 0 0 1 0 12h-3' },
   ]);
 
   onMount(async () => {

@@ -5,7 +5,7 @@
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { placesLine, whenOf } from './subscription-text';
   import type { Offer } from '$domain/subscriptions/offer';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   let { problem, offer }: { problem: Problem; offer: Offer } = $props();
   const date = $derived(offer.dates.find(({ showtime }) => showtime === problem.showtime));
@@ -18,10 +18,10 @@
 
 {#if date && kind}
   <div class="note warn" role="alert" data-refusal>
-    <h2>{tell(kind === 'full' ? 'season.refused.full' : 'season.refused')}</h2>
+    <h2>{t(kind === 'full' ? 'season.refused.full' : 'season.refused')}</h2>
     <p>
       <Filled
-        text={tell(`season.refused.${kind}.more`)}
+        text={t(`season.refused.${kind}.more`)}
         seats={placesLine(problem.seats ?? [])}
         title={date.title}
         when={whenOf(date)}

@@ -1,10 +1,9 @@
 <!-- The subscriptions on sale, below the programme, or those that a search finds. -->
 <script lang="ts">
-  import { say } from '$lib/i18n/words.svelte';
   import { readOffers } from '$domain/subscriptions/offer';
   import SubscriptionOfferList from './SubscriptionOfferList.svelte';
   import { isFound } from './search';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   let { organization, search = '' }: { organization: string | undefined; search?: string } = $props();
   const SHOWN = 3;
@@ -13,15 +12,15 @@
 </script>
 
 {#await loading then all}
-  {@const offers = all.filter(({ name }) => isFound(search, `${name} ${tell('season.search')}`))}
+  {@const offers = all.filter(({ name }) => isFound(search, `${name} ${t('season.search')}`))}
   {#if offers.length}
     <section class="stack" data-subscriptions>
-      <h2 class="rule">{say('nav.subscriptions')}</h2>
+      <h2 class="rule">{t('nav.subscriptions')}</h2>
       <SubscriptionOfferList offers={offers.slice(0, SHOWN)} heading="h3" />
       {#if offers.length > SHOWN}
         <p>
           <a class="button" href="/subscriptions{organization ? `?organization=${organization}` : ''}">
-            {tell('season.all')}
+            {t('season.all')}
           </a>
         </p>
       {/if}

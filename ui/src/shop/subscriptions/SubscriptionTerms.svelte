@@ -3,7 +3,7 @@
   import type { Schemas } from '$lib/api/client';
   import type { Offer } from '$domain/subscriptions/offer';
   import { exchangeRule, refundRule, renewalRule, returnRule } from './terms-text';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   let { hold, offer }: { hold: Schemas['Hold']; offer: Offer } = $props();
   const changed = $derived(
@@ -17,5 +17,5 @@
   {refundRule(offer)}
   {#if offer.exchanges}{exchangeRule(offer.exchanges, offer)}{/if}
   {returnRule(offer)}
-  {#if changed}<strong>{tell('season.terms.other', { n: changed })}</strong>{/if}
+  {#if changed}<strong>{t('season.terms.other', { n: changed })}</strong>{/if}
 </p>

@@ -4,7 +4,7 @@
   import Filled from '$lib/components/Filled.svelte';
   import { placesLine } from './subscription-text';
   import { includedDates, type Offer } from '$domain/subscriptions/offer';
-  import { tell } from 'texts:subscriptions';
+  import { t } from 'texts:subscriptions';
 
   let { selection, sale }: { selection: Selection; sale: { offer: Offer; substituted: number[] } } = $props();
   const affected = $derived(selection.lines.filter(({ seat = -1 }) => sale.substituted.includes(seat)));
@@ -14,9 +14,9 @@
 <div role="status">
   {#if affected.length || (elsewhere && selection.seats.size)}
     <p class="note warn" data-substitutes>
-      {#if affected.length}<Filled text={tell('season.pick.substitute')} seats={placesLine(affected)} />{/if}
-      {#if elsewhere}{tell('season.pick.elsewhere', { n: elsewhere })}{/if}
-      {tell('season.pick.shown')}
+      {#if affected.length}<Filled text={t('season.pick.substitute')} seats={placesLine(affected)} />{/if}
+      {#if elsewhere}{t('season.pick.elsewhere', { n: elsewhere })}{/if}
+      {t('season.pick.shown')}
     </p>
   {/if}
 </div>

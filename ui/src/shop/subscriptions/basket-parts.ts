@@ -34,8 +34,8 @@ function describeHeld(offer: Offer, hold: Schemas['Hold']) {
     get venues() {
       return venuesLine(dates);
     },
-    Held,
-    Refusal,
-    Terms,
+    Held: BasketSubscriptionItem,
+    Refusal: SubscriptionRefusalNotice,
+    Terms: SubscriptionTerms,
   };
 }

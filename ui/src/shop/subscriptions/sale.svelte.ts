@@ -9,7 +9,7 @@ import { SeasonFeed } from './feed';
 import { includedDates, type Offer, postersOf, readOffer, tiersOfOffer } from '$domain/subscriptions/offer';
 import SubscriptionRefusalNotice from './SubscriptionRefusalNotice.svelte';
 import SubstituteSeatNotice from './SubstituteSeatNotice.svelte';
-import { tell } from 'texts:subscriptions';
+import { t } from 'texts:subscriptions';
 
 export class SeasonSale {
   /** The seats that are out of use on some date, and get a substitute then. */
@@ -17,8 +17,8 @@ export class SeasonSale {
   readonly showtime: Schemas['Showtime'];
   readonly event: Pick<Schemas['Event'], 'title' | 'organization' | 'images'>;
   readonly tiers: Tier[];
-  readonly Refusal = Refusal;
-  readonly Substitutes = Substitutes;
+  readonly Refusal = SubscriptionRefusalNotice;
+  readonly Substitutes = SubstituteSeatNotice;
   private house: House | undefined;
 
   constructor(
@@ -46,7 +46,7 @@ export class SeasonSale {
     return datesLine(includedDates(this.offer));
   }
   get priceNote(): string {
-    return tell('season.prices.all', { n: includedDates(this.offer).length });
+    return t('season.prices.all', { n: includedDates(this.offer).length });
   }
 
   attach(house: House): void {

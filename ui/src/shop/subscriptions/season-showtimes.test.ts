@@ -1,6 +1,14 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '$lib/api/client';
-import { allowanceOf, countToCome, nextEvening, nightsOf, renewalOf, type SeasonTicket, soldSeats } from './season-showtimes';
+import {
+  allowanceOf,
+  countToCome,
+  nextEvening,
+  nightsOf,
+  renewalOf,
+  type SeasonTicket,
+  soldSeats,
+} from './season-showtimes';
 
 const at = (day: number, hour = 19) => `2027-03-${day}T${hour}:00:00Z`;
 const evening = (day: number, status = 'upcoming', more: object = {}) => ({

@@ -4,13 +4,13 @@ import { date, dayAndTime, dayKey, list, money, time } from '$lib/i18n/format';
 import { inLanguage } from '$lib/components/brand.svelte';
 import { inWords } from '$domain/showtimes/rows';
 import { headline, includedDates, type Offer } from '$domain/subscriptions/offer';
-import { tell } from 'texts:subscriptions';
+import { t } from 'texts:subscriptions';
 
 type Dated = { starts_at: string; zone: string; postponed?: boolean };
 
 export const whenOf = ({ starts_at, zone, postponed }: Dated): string =>
   postponed
-    ? tell('season.postponed')
+    ? t('season.postponed')
     : `${date(starts_at, zone, { weekday: 'short', day: 'numeric', month: 'long' })}, ${time(starts_at, zone)}`;
 
 /** Midnight is given as the last minute of the day before, so that nobody counts on one more day. */
@@ -27,9 +27,9 @@ export function datesLine(dates: Dated[]): string {
   if (!first || !last) return '';
   const [start, end] = [dayKey(first.starts_at, first.zone), dayKey(last.starts_at, last.zone)];
   const to = date(last.starts_at, last.zone, { day: 'numeric', month: 'short', year: 'numeric' });
-  if (start === end) return tell('season.dates.day', { n: fixed.length, from: to });
+  if (start === end) return t('season.dates.day', { n: fixed.length, from: to });
   const year = start.slice(0, 4) === end.slice(0, 4) ? undefined : 'numeric';
-  return tell('season.dates', {
+  return t('season.dates', {
     n,
     from: date(first.starts_at, first.zone, { day: 'numeric', month: 'short', year }),
     to,
@@ -43,18 +43,18 @@ export function priceLine(offer: Offer): string {
   const range = headline(offer);
   if (!range) return '';
   const [from, to] = [money(range.from, true), money(range.to, true)];
-  return from === to ? from : tell('season.range', { from, to });
+  return from === to ? from : t('season.range', { from, to });
 }
 
 export function savingLine(offer: Offer): string {
   const { least = 0, most = 0 } = headline(offer) ?? {};
-  return most ? tell(least === most ? 'season.less' : 'season.less.most', { percent: most }) : '';
+  return most ? t(least === most ? 'season.less' : 'season.less.most', { percent: most }) : '';
 }
 
 /** Empty while the whole season is on offer. */
 export function latecomerLine(offer: Offer): string {
   const n = includedDates(offer).length;
-  return n && n < offer.dates.length ? tell('season.late', { n, all: offer.dates.length }) : '';
+  return n && n < offer.dates.length ? t('season.late', { n, all: offer.dates.length }) : '';
 }
 
 /** Seats by their rows, and standing places by their number. */

@@ -2,19 +2,19 @@
 import type { Schemas } from '$lib/api/client';
 import { exchangeTerms } from '$shop/legal/exchange-terms';
 import { mostReturns, type Offer } from '$domain/subscriptions/offer';
-import { tell } from 'texts:subscriptions';
+import { t } from 'texts:subscriptions';
 
 /** A subscriber gets nothing back for a cheaper seat, whatever the rule says for single tickets. */
 export function exchangeRule(rule: Schemas['ExchangeRule'], { prices }: Pick<Offer, 'prices'>): string {
   const currency = prices[0]?.price.currency ?? 'EUR';
   const terms = exchangeTerms({ title: '', exchanges: { ...rule, lower_price: 'keep' } }, currency);
-  return rule.fee ? `${terms} ${tell('season.exchanges.each')}` : terms;
+  return rule.fee ? `${terms} ${t('season.exchanges.each')}` : terms;
 }
 
 export const returnRule = (offer: Offer): string =>
-  mostReturns(offer) ? tell('season.perk.give.more', { n: mostReturns(offer) }) : '';
+  mostReturns(offer) ? t('season.perk.give.more', { n: mostReturns(offer) }) : '';
 
-export const renewalRule = ({ continuing }: Offer): string => tell(continuing ? 'season.continuing' : 'season.once');
+export const renewalRule = ({ continuing }: Offer): string => t(continuing ? 'season.continuing' : 'season.once');
 
 export const refundRule = ({ continuing }: Offer): string =>
-  tell(continuing ? 'season.continuing.refund' : 'season.final');
+  t(continuing ? 'season.continuing.refund' : 'season.final');

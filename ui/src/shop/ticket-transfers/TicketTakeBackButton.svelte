@@ -1,11 +1,10 @@
 <!-- Takes a transferred ticket back from its holder, after asking. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
   import Ask from '$shop/waitlist/Ask.svelte';
-  import { tell } from 'texts:pass';
+  import { t } from 'texts:pass';
 
   type Props = {
     ticket: Schemas['Ticket'];
@@ -19,7 +18,7 @@
   let { ticket, place = '', about, headers, onchanged }: Props = $props();
   const work = new Work();
   let isAsking = $state(false);
-  const label = $derived(place ? tell('pass.back.place', { place }) : tell('pass.back'));
+  const label = $derived(place ? t('pass.back.place', { place }) : t('pass.back'));
 
   async function takeBack(): Promise<void> {
     const [request, changed] = [{ params: { path: { ticket: ticket.id } }, headers }, onchanged];
@@ -39,10 +38,10 @@
 {/if}
 {#if isAsking}
   <Ask
-    title={tell('pass.back.ask')}
-    more={tell('pass.back.more', { name: ticket.holder?.name ?? '' })}
-    does={tell('pass.back.do')}
-    not={say('return.not')}
+    title={t('pass.back.ask')}
+    more={t('pass.back.more', { name: ticket.holder?.name ?? '' })}
+    does={t('pass.back.do')}
+    not={t('return.not')}
     onyes={takeBack}
     onno={() => (isAsking = false)}
   />

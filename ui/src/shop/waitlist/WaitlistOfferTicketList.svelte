@@ -3,14 +3,13 @@
   import { tick } from 'svelte';
   import type { Schemas } from '$lib/api/client';
   import { typePrice } from '$shop/basket/type-price';
-  import { say } from '$lib/i18n/words.svelte';
   import { inLanguage } from '$lib/components/brand.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { includedReductions } from '$domain/orders/reductions';
   import { seatNamed } from '$domain/showtimes/rows';
   import Ask from './Ask.svelte';
   import { holdBody, type OfferedTicket, ticketsOf } from './offer-tickets';
-  import { tell } from 'texts:waitlist';
+  import { t } from 'texts:waitlist';
 
   type Props = { hold: Schemas['Hold']; busy: boolean; onchange: (body: Schemas['HoldBody']) => Promise<void> };
   let { hold, busy, onchange }: Props = $props();
@@ -42,7 +41,7 @@
 </script>
 
 <h3 class:vh={!hasTypes && tickets.length < 2} tabindex="-1" bind:this={heading}>
-  {tell(hasTypes ? 'offer.who' : 'tickets')}
+  {t(hasTypes ? 'offer.who' : 'tickets')}
 </h3>
 {#if hasTypes || tickets.length > 1}
   <ul class="plain">
@@ -55,16 +54,16 @@
             class="button quiet small"
             type="button"
             disabled={busy}
-            aria-label="{say('remove')}: {name}"
+            aria-label="{t('remove')}: {name}"
             onclick={() => (removing = ticket)}
           >
-            {say('remove')}
+            {t('remove')}
           </button>
         {/if}
         {#if ticket.ticket_types?.length}
           <select
             class="input"
-            aria-label="{say('type')}, {name}"
+            aria-label="{t('type')}, {name}"
             value={ticket.ticket_type}
             onchange={(event) => setType(at, event.currentTarget)}
           >
@@ -82,10 +81,10 @@
 {/each}
 {#if removing}
   <Ask
-    title={tell('offer.remove.ask', { seat: nameOf(removing) })}
-    more={tell('offer.remove.more')}
-    does={say('remove')}
-    not={tell('decline.not')}
+    title={t('offer.remove.ask', { seat: nameOf(removing) })}
+    more={t('offer.remove.more')}
+    does={t('remove')}
+    not={t('decline.not')}
     onyes={remove}
     onno={() => (removing = undefined)}
   />

@@ -3,14 +3,14 @@
   import type { Schemas } from '$lib/api/client';
   import { dayShort, time } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
-  import { word } from 'texts:admin-house';
+  import { t } from 'texts:admin-house';
 
   let { block, zone }: { block: Schemas['Block']; zone: string } = $props();
   const at = $derived(block.releases_at);
 </script>
 
 {#if at}
-  <Filled text={word('blocking.goes')} when="{dayShort(at, zone)}, {time(at, zone)}" />
+  <Filled text={t('blocking.goes')} when="{dayShort(at, zone)}, {time(at, zone)}" />
 {:else}
-  {word(typeof block.release_minutes_before === 'number' ? 'blocking.goes.paused' : 'blocking.stays')}
+  {t(typeof block.release_minutes_before === 'number' ? 'blocking.goes.paused' : 'blocking.stays')}
 {/if}

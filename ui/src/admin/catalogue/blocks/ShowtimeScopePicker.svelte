@@ -5,7 +5,7 @@
   import { Work } from '$lib/components/work.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { type Performance, upcoming, whenOf } from './showtime-scope';
-  import { word } from 'texts:admin-house';
+  import { t } from 'texts:admin-house';
 
   type Props = { current: Performance; sameVenue?: boolean; onchange: (chosen: Performance[]) => void };
   let { current, sameVenue = false, onchange }: Props = $props();
@@ -27,14 +27,14 @@
 {#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
 {#if offered.length > 1}
   <fieldset onchange={() => onchange(choices[scope])}>
-    <legend class="vh">{word('scope')}</legend>
-    <label class="check"><input type="radio" name="scope" value="this" bind:group={scope} />{word('scope.this')}</label>
+    <legend class="vh">{t('scope')}</legend>
+    <label class="check"><input type="radio" name="scope" value="this" bind:group={scope} />{t('scope.this')}</label>
     <label class="check">
-      <input type="radio" name="scope" value="all" bind:group={scope} />{word(sameVenue ? 'scope.venue' : 'scope.all', {
+      <input type="radio" name="scope" value="all" bind:group={scope} />{t(sameVenue ? 'scope.venue' : 'scope.all', {
         n: run.length,
       })}
     </label>
-    <label class="check"><input type="radio" name="scope" value="some" bind:group={scope} />{word('scope.some')}</label>
+    <label class="check"><input type="radio" name="scope" value="some" bind:group={scope} />{t('scope.some')}</label>
     {#if scope === 'some'}
       <div>
         {#each offered as one (one.id)}

@@ -1,9 +1,8 @@
 <!-- The browser's tab, the header and the footer of the shop, as they will look with what is in the form. -->
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
   import Logo from '$lib/components/Logo.svelte';
-  import { word } from 'texts:admin-branding';
+  import { t } from 'texts:admin-branding';
 
   let { brand, phone }: { brand: Schemas['Brand']; phone: string } = $props();
   const logo = $derived(brand.logo?.files?.[0]);
@@ -12,17 +11,17 @@
 </script>
 
 <section class="slip stack" data-preview>
-  <h2>{word('branding.preview')}</h2>
+  <h2>{t('branding.preview')}</h2>
   <div class="browser">
     <div class="tab">
-      {#if icon}<img src={icon.url} alt="" />{/if}{say('nav.programme')} · {brand.name}
+      {#if icon}<img src={icon.url} alt="" />{/if}{t('nav.programme')} · {brand.name}
     </div>
     {#each ['light', 'paper', 'dark'] as const as ground (ground)}
       <div class="ground on-{ground}">
         {#if logo}<Logo file={logo} alt="" paper={ground === 'paper' ? ['#ff9f7f'] : []} />{:else}<strong>
             {brand.name}
           </strong>{/if}
-        <span>{word(`branding.preview.${ground}`)}</span>
+        <span>{t(`branding.preview.${ground}`)}</span>
       </div>
     {/each}
     {#if phone || brand.email || labels.length}

@@ -2,10 +2,9 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Schemas } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
   import { LINKS_MAX } from '$admin/kit/limits';
   import { mistakeIn, withScheme } from './web-address';
-  import { word } from 'texts:admin-branding';
+  import { t } from 'texts:admin-branding';
 
   let { links = $bindable() }: { links: NonNullable<Schemas['Brand']['links']> } = $props();
   let element: HTMLElement | undefined = $state();
@@ -19,23 +18,23 @@
   let typing: (typeof links)[number] | undefined = $state.raw();
   function wrongIn(address: string): string {
     const mistake = mistakeIn(withScheme(address.trim()));
-    return mistake ? word(`branding.link.wrong.${mistake.kind}`, mistake) : '';
+    return mistake ? t(`branding.link.wrong.${mistake.kind}`, mistake) : '';
   }
 </script>
 
 <fieldset class="slip stack" bind:this={element}>
-  <legend><h2>{word('branding.links')}</h2></legend>
-  <p class="small dim">{word('branding.links.hint')}</p>
+  <legend><h2>{t('branding.links')}</h2></legend>
+  <p class="small dim">{t('branding.links.hint')}</p>
   {#each links as link, n (link)}
     {@const wrong = wrongIn(link.url)}
     {@const isMarked = !!wrong && typing !== link}
-    <div class="link" role="group" aria-label={word('branding.link', { nth: n + 1 })}>
+    <div class="link" role="group" aria-label={t('branding.link', { nth: n + 1 })}>
       <label class="field">
-        <span>{word('branding.link.label')}</span>
+        <span>{t('branding.link.label')}</span>
         <input bind:value={link.label} required={!!link.url} maxlength="64" data-label />
       </label>
       <label class="field">
-        <span>{word('branding.link.url')}</span>
+        <span>{t('branding.link.url')}</span>
         <input
           type="url"
           placeholder="https://"
@@ -58,7 +57,7 @@
             'button',
           )}
       >
-        {say('remove')}
+        {t('remove')}
       </button>
       {#if isMarked}<div class="field mistake">
           <span class="wrong" id="link-wrong-{n}" role="alert">{wrong}</span>
@@ -71,7 +70,7 @@
       type="button"
       onclick={() => change([...links, { label: '', url: '' }], '[data-label]')}
     >
-      {word('branding.link.add')}
+      {t('branding.link.add')}
     </button>
   {/if}
 </fieldset>

@@ -10,9 +10,8 @@
   import { type Listed, pages, toCome } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization } from '$admin/shared/session/session.svelte';
-  import { tell } from 'texts:admin';
   import { type Edit, type Name, namesOf, patchOf, translationOf, type Translations } from './translatable-names';
-  import { word } from 'texts:admin-branding';
+  import { t } from 'texts:admin+admin-branding';
 
   let { id: _ }: { id: string } = $props();
   const NEXT_MAX = 200;
@@ -73,27 +72,27 @@
   }
 </script>
 
-<Head title={word('translations')}>
-  <span role="status">{isSaved ? tell('looks.saved') : ''}</span>
+<Head title={t('translations')}>
+  <span role="status">{isSaved ? t('looks.saved') : ''}</span>
   {#if names?.length}<button class="button main" form="translations" disabled={work.busy}>
-      {tell('looks.save')}
+      {t('looks.save')}
     </button>{/if}
 </Head>
-<p class="lead">{word('translations.lead')}</p>
+<p class="lead">{t('translations.lead')}</p>
 {#if work.problem}<Refusal problem={work.problem} retry={names ? undefined : load} />{/if}
 {#if names?.length}
   <form id="translations" class="slip" onsubmit={save}>
     <table>
       <thead>
         <tr>
-          <th scope="col">{word('translations.name')}</th>
+          <th scope="col">{t('translations.name')}</th>
           {#each languages as language (language)}<th scope="col">{languageName(language)}</th>{/each}
         </tr>
       </thead>
       <tbody>
         {#each names as { text, kind } (text)}
           <tr>
-            <th scope="row">{text}<br /><span class="small dim">{word(`translations.kind.${kind}`)}</span></th>
+            <th scope="row">{text}<br /><span class="small dim">{t(`translations.kind.${kind}`)}</span></th>
             {#each languages as language (language)}
               <td>
                 <span class="language small dim" aria-hidden="true">{languageName(language)}</span>
@@ -114,7 +113,7 @@
       </tbody>
     </table>
   </form>
-{:else if names}<p class="note">{word('translations.none')}</p>{/if}
+{:else if names}<p class="note">{t('translations.none')}</p>{/if}
 
 <style>
   table {

@@ -1,6 +1,6 @@
 <!-- A time before the performance, entered in days, hours or minutes. -->
 <script lang="ts">
-  import { word } from 'texts:admin-event';
+  import { t } from 'texts:admin-event';
 
   let { minutes, onchange }: { minutes: number; onchange: (minutes: number) => void } = $props();
   const UNITS = [
@@ -28,17 +28,17 @@
     min="0"
     step="1"
     inputmode="numeric"
-    aria-label={word('event.refunds.until')}
+    aria-label={t('event.refunds.until')}
     value={minutes / unit}
     onchange={(event) => set(event.currentTarget.valueAsNumber, unit)}
   />
   <select
     class="input"
-    aria-label={word('event.refunds.unit')}
+    aria-label={t('event.refunds.unit')}
     value={unit}
     onchange={(event) => set(minutes / unit, Number(event.currentTarget.value))}
   >
-    {#each UNITS as [name, one] (one)}<option value={one}>{word(`event.refunds.${name}`)}</option>{/each}
+    {#each UNITS as [name, one] (one)}<option value={one}>{t(`event.refunds.${name}`)}</option>{/each}
   </select>
 </div>
 

@@ -14,7 +14,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import EventUnpayableWarning from './EventUnpayableWarning.svelte';
   import { countUntaxed } from './untaxed';
-  import { word } from 'texts:admin-event';
+  import { t } from 'texts:admin-event';
 
   type Props = {
     event: Pick<Schemas['Event'], 'id' | 'visibility'>;
@@ -69,8 +69,8 @@
 {#if unfinished}
   {@const changed = unfinished}
   <Confirm
-    title={word('event.publish.failed')}
-    does={word('event.publish.do')}
+    title={t('event.publish.failed')}
+    does={t('event.publish.do')}
     busy={work.busy}
     onyes={() => finish(changed)}
     onno={() => ondone(changed)}
@@ -79,11 +79,11 @@
   </Confirm>
 {:else}
   <ChangePreviewDialog
-    title={word('event.publish.do')}
+    title={t('event.publish.do')}
     {edits}
     {pricesOf}
     {partSize}
-    action={() => word('event.publish.do')}
+    action={() => t('event.publish.do')}
     mayBeEmpty
     isBlocked={blocking.length > 0}
     ondone={finish}
@@ -91,18 +91,18 @@
     {onclose}
   >
     <p>
-      {word(`event.publish.${event.visibility ?? 'public'}`)}
-      {edits.some(({ patch }) => patch.state) ? word('event.publish.drafts') : ''}
+      {t(`event.publish.${event.visibility ?? 'public'}`)}
+      {edits.some(({ patch }) => patch.state) ? t('event.publish.drafts') : ''}
     </p>
-    {#if blocking.length}<p class="note bad">{word('event.publish.needs', { names: names(blocking) })}</p>
-    {:else if open.length}<p class="dim">{word('event.publish.advice', { names: names(open) })}</p>{/if}
+    {#if blocking.length}<p class="note bad">{t('event.publish.needs', { names: names(blocking) })}</p>
+    {:else if open.length}<p class="dim">{t('event.publish.advice', { names: names(open) })}</p>{/if}
     {#if extras.length}
       <p data-extras>
-        {ownExtras.length ? word('event.publish.extras', { names: list(ownExtras) }) : word('event.publish.no_extras')}
+        {ownExtras.length ? t('event.publish.extras', { names: list(ownExtras) }) : t('event.publish.no_extras')}
       </p>
     {/if}
     <EventUnpayableWarning dates={dates.filter((one) => costsMoney(one) || repriced.has(one.id))} />
-    {#if untaxed}<p class="note warn">{word('event.publish.no_tax', { n: untaxed })}</p>{/if}
+    {#if untaxed}<p class="note warn">{t('event.publish.no_tax', { n: untaxed })}</p>{/if}
     {@render children?.()}
   </ChangePreviewDialog>
 {/if}

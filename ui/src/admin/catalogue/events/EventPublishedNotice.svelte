@@ -6,7 +6,7 @@
   import { when } from '$admin/catalogue/showtime-changes/preview-rows';
   import { statusOf } from '$admin/catalogue/showtimes/showtime-status';
   import { method } from '$admin/shared/payments/method';
-  import { word } from 'texts:admin-event';
+  import { t } from 'texts:admin-event';
 
   let { event, dates }: { event: string; dates: Schemas['Showtime'][] } = $props();
   const withStatus = (status: string) => dates.filter((one) => statusOf(one, true, now()) === status);
@@ -19,10 +19,10 @@
 
 <div class="note good row" role="status" data-opened={n}>
   <p>
-    <strong>{word('event.published')}</strong>
-    {#if n}{word(isUnpayable ? 'event.published.desk' : 'event.published.on_sale', { n })}
-    {:else if next?.on_sale_from}{word('event.published.later', { when: when(next.on_sale_from, next.zone ?? 'UTC') })}
-    {:else}{word('event.publish.none')}{/if}
+    <strong>{t('event.published')}</strong>
+    {#if n}{t(isUnpayable ? 'event.published.desk' : 'event.published.on_sale', { n })}
+    {:else if next?.on_sale_from}{t('event.published.later', { when: when(next.on_sale_from, next.zone ?? 'UTC') })}
+    {:else}{t('event.publish.none')}{/if}
   </p>
-  <a class="button" href="/e/{event}" target="_blank">{word('event.see')}</a>
+  <a class="button" href="/e/{event}" target="_blank">{t('event.see')}</a>
 </div>

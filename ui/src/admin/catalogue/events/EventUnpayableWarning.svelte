@@ -7,7 +7,7 @@
   import { countTooSoon, readCutOff } from '$admin/shared/payments/transfer-cut-off';
   import { method } from '$admin/shared/payments/method';
   import { organization } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-event';
+  import { t } from 'texts:admin-event';
 
   let { dates }: { dates: Schemas['Showtime'][] } = $props();
   const cutOff = new Query(() => !method.name || undefined, readCutOff);
@@ -22,8 +22,8 @@
   const lacksContact = $derived(house.value && !(house.value.phone || house.value.seller?.phone || house.value.email));
 </script>
 
-{#if method.isMissing && dates.length}<p class="note warn" data-no-payment>{word('event.publish.no_payment')}</p>
+{#if method.isMissing && dates.length}<p class="note warn" data-no-payment>{t('event.publish.no_payment')}</p>
 {:else if first}<p class="note warn" data-too-soon>
-    {word('event.publish.too_soon', { n, days, when: dayAndTime(first.starts_at, first.zone ?? 'UTC') })}
-    {#if lacksContact}{word('event.publish.no_contact')}{/if}
+    {t('event.publish.too_soon', { n, days, when: dayAndTime(first.starts_at, first.zone ?? 'UTC') })}
+    {#if lacksContact}{t('event.publish.no_contact')}{/if}
   </p>{/if}

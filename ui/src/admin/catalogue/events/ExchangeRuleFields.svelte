@@ -4,7 +4,7 @@
   import { amountOf, textOf } from '$admin/kit/money/amounts';
   import DeadlineField from './DeadlineField.svelte';
   import { type Fields, USUAL_EXCHANGES } from './fields';
-  import { word } from 'texts:admin-event';
+  import { t } from 'texts:admin-event';
 
   type Rule = NonNullable<Fields['exchanges']>;
   type Props = {
@@ -29,7 +29,7 @@
 </script>
 
 <fieldset class="field">
-  <legend>{word('event.exchanges.until')}</legend>
+  <legend>{t('event.exchanges.until')}</legend>
   <DeadlineField
     minutes={rule.until_minutes_before_start}
     onchange={(minutes) => set({ until_minutes_before_start: minutes })}
@@ -37,24 +37,24 @@
 </fieldset>
 <div class="fields">
   <label class="field">
-    <span>{word('event.exchanges.for')}</span>
+    <span>{t('event.exchanges.for')}</span>
     <select bind:value={() => !!rule.any_event, (any_event) => set({ any_event })}>
-      <option value={false}>{word('event.exchanges.same')}</option>
-      <option value={true}>{word('event.exchanges.any')}</option>
+      <option value={false}>{t('event.exchanges.same')}</option>
+      <option value={true}>{t('event.exchanges.any')}</option>
     </select>
   </label>
   {#if !keepsDifference}
     <label class="field">
-      <span>{word('event.exchanges.lower')}</span>
+      <span>{t('event.exchanges.lower')}</span>
       <select bind:value={() => rule.lower_price, (lower_price) => set({ lower_price })}>
         {#each ['refund', 'credit', 'keep'] as const as one (one)}<option value={one}>
-            {word(`event.exchanges.${one}`)}
+            {t(`event.exchanges.${one}`)}
           </option>{/each}
       </select>
     </label>
   {/if}
   <label class="field">
-    <span>{labels?.max ?? word('event.exchanges.max')}</span>
+    <span>{labels?.max ?? t('event.exchanges.max')}</span>
     <input
       type="number"
       min="1"
@@ -64,11 +64,11 @@
       oninput={(event) => set({ max: event.currentTarget.valueAsNumber || 0 })}
     />
     {#if wrongCount === 'max'}
-      <span class="wrong" role="alert">{word('event.exchanges.max.wrong', { max: BUYER_EXCHANGES_MAX })}</span>
+      <span class="wrong" role="alert">{t('event.exchanges.max.wrong', { max: BUYER_EXCHANGES_MAX })}</span>
     {/if}
   </label>
   <label class="field">
-    <span>{word('event.exchanges.fee')} {currency && `(${currency})`}</span>
+    <span>{t('event.exchanges.fee')} {currency && `(${currency})`}</span>
     <input
       inputmode="decimal"
       autocomplete="off"
@@ -77,13 +77,13 @@
       value={currency && textOf(rule.fee ?? 0, currency)}
       onchange={(event) => setFee(event.currentTarget.value)}
     />
-    {#if isFeeWrong}<span class="wrong" role="alert">{word('event.exchanges.fee.wrong')}</span>
+    {#if isFeeWrong}<span class="wrong" role="alert">{t('event.exchanges.fee.wrong')}</span>
     {:else}<span class="hint">
-        {word(currency ? 'event.exchanges.fee.hint' : 'event.exchanges.fee.later')}
+        {t(currency ? 'event.exchanges.fee.hint' : 'event.exchanges.fee.later')}
       </span>{/if}
   </label>
   <label class="field">
-    <span>{labels?.free ?? word('event.exchanges.free')}</span>
+    <span>{labels?.free ?? t('event.exchanges.free')}</span>
     <input
       type="number"
       min="0"
@@ -94,7 +94,7 @@
       oninput={(event) => set({ free: event.currentTarget.valueAsNumber || 0 })}
     />
     {#if wrongCount === 'free'}
-      <span class="wrong" role="alert">{word('event.exchanges.free.wrong', { max: rule.max ?? 1 })}</span>
+      <span class="wrong" role="alert">{t('event.exchanges.free.wrong', { max: rule.max ?? 1 })}</span>
     {/if}
   </label>
 </div>

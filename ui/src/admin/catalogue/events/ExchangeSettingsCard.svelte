@@ -6,7 +6,7 @@
   import type { Editing } from './editing.svelte';
   import ExchangeRuleFields from './ExchangeRuleFields.svelte';
   import { type Fields, USUAL_EXCHANGES } from './fields';
-  import { word } from 'texts:admin-event';
+  import { t } from 'texts:admin-event';
 
   type Rule = NonNullable<Fields['exchanges']>;
   let { editing }: { editing: Editing } = $props();
@@ -34,18 +34,18 @@
 
   function describe(theirs: Rule): string {
     return [
-      `${theirs.until_minutes_before_start} ${word('event.refunds.minutes')}`,
-      word(theirs.any_event ? 'event.exchanges.any' : 'event.exchanges.same'),
-      `${word('event.exchanges.max')}: ${theirs.max}`,
-      `${word('event.exchanges.fee')}: ${textOf(theirs.fee ?? 0, currency ?? 'EUR')}`,
-      `${word('event.exchanges.free')}: ${theirs.free}`,
-      word(`event.exchanges.${theirs.lower_price ?? 'refund'}`),
+      `${theirs.until_minutes_before_start} ${t('event.refunds.minutes')}`,
+      t(theirs.any_event ? 'event.exchanges.any' : 'event.exchanges.same'),
+      `${t('event.exchanges.max')}: ${theirs.max}`,
+      `${t('event.exchanges.fee')}: ${textOf(theirs.fee ?? 0, currency ?? 'EUR')}`,
+      `${t('event.exchanges.free')}: ${theirs.free}`,
+      t(`event.exchanges.${theirs.lower_price ?? 'refund'}`),
     ].join('\n');
   }
 </script>
 
 <section class="card">
-  <header><h2>{word('event.exchanges.title')}</h2></header>
+  <header><h2>{t('event.exchanges.title')}</h2></header>
   <div class="in stack">
     <div id="event-exchanges">
       <label class="check">
@@ -53,7 +53,7 @@
           type="checkbox"
           checked={hasRule}
           onchange={(event) => (editing.fields.exchanges = event.currentTarget.checked ? { ...USUAL_EXCHANGES } : null)}
-        />{word('event.exchanges.on')}
+        />{t('event.exchanges.on')}
       </label>
       <Both
         {editing}
@@ -62,19 +62,23 @@
       />
     </div>
     {#if rule}
-      <ExchangeRuleFields bind:rule={() => rule, (changed) => (editing.fields.exchanges = changed)} {currency} {wrongCount} />
+      <ExchangeRuleFields
+        bind:rule={() => rule, (changed) => (editing.fields.exchanges = changed)}
+        {currency}
+        {wrongCount}
+      />
     {/if}
     <div id="event-resale">
       <label class="check">
-        <input type="checkbox" bind:checked={editing.fields.resale} />{word('event.resale.on')}
+        <input type="checkbox" bind:checked={editing.fields.resale} />{t('event.resale.on')}
       </label>
-      <div class="small dim">{word('event.resale.hint')}</div>
+      <div class="small dim">{t('event.resale.hint')}</div>
     </div>
     <div id="event-resale_same_price">
       <label class="check">
-        <input type="checkbox" bind:checked={editing.fields.resale_same_price} />{word('event.resale_same_price.on')}
+        <input type="checkbox" bind:checked={editing.fields.resale_same_price} />{t('event.resale_same_price.on')}
       </label>
-      <div class="small dim">{word('event.resale_same_price.hint')}</div>
+      <div class="small dim">{t('event.resale_same_price.hint')}</div>
     </div>
   </div>
 </section>

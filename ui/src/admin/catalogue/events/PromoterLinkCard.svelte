@@ -6,7 +6,7 @@
   import Copy from '$admin/kit/Copy.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { word } from 'texts:admin-event';
+  import { t } from 'texts:admin-event';
 
   let { event }: { event: string } = $props();
   const PATH = '/api/v1/events/{event}/promoter-link';
@@ -27,9 +27,9 @@
 </script>
 
 <section class="card">
-  <header><h2 id="promoter">{word('event.promoter')}</h2></header>
+  <header><h2 id="promoter">{t('event.promoter')}</h2></header>
   <div class="in stack">
-    <p class="dim">{word('event.promoter.more')}</p>
+    <p class="dim">{t('event.promoter.more')}</p>
     {#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
     {#if url}
       <input
@@ -40,26 +40,26 @@
         onfocus={({ currentTarget }) => currentTarget.select()}
       />
       <div class="row">
-        <Copy text={url} label={word('event.promoter.copy')} />
+        <Copy text={url} label={t('event.promoter.copy')} />
         <button class="button stop push" type="button" disabled={work.busy} onclick={() => (isAsking = true)}>
-          {word('event.promoter.revoke')}
+          {t('event.promoter.revoke')}
         </button>
       </div>
     {:else if !work.problem}
       <button class="button" type="button" disabled={work.busy} onclick={create}>
-        {word('event.promoter.create')}
+        {t('event.promoter.create')}
       </button>
     {/if}
   </div>
 </section>
 {#if isAsking}
   <Confirm
-    title={word('event.promoter.sure')}
-    does={word('event.promoter.revoke')}
+    title={t('event.promoter.sure')}
+    does={t('event.promoter.revoke')}
     grave
     onyes={revoke}
     onno={() => (isAsking = false)}
   >
-    <p>{word('event.promoter.sure.more')}</p>
+    <p>{t('event.promoter.sure.more')}</p>
   </Confirm>
 {/if}

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { Schemas } from '$lib/api/client';
   import { has } from '$admin/kit/fold';
-  import { word } from 'texts:admin-extras';
+  import { t } from 'texts:admin-extras';
 
   type Props = { title: string; status: string; events: Schemas['Event'][]; chosen: string[] };
   let { title, status, events, chosen = $bindable() }: Props = $props();
@@ -33,7 +33,7 @@
     <h2 id="extra-events">{title}</h2>
     {#if found.length > 1}
       <button class="button quiet push" type="button" onclick={toggleAll}>
-        {word(hasAll ? 'setup.extra.events.clear' : 'setup.extra.events.all')}
+        {t(hasAll ? 'setup.extra.events.clear' : 'setup.extra.events.all')}
       </button>
     {/if}
   </header>
@@ -45,8 +45,8 @@
       <input
         class="input"
         type="search"
-        aria-label={word('setup.extra.events.search')}
-        placeholder={word('setup.extra.events.search')}
+        aria-label={t('setup.extra.events.search')}
+        placeholder={t('setup.extra.events.search')}
         bind:value={search}
         onkeydown={(event) => event.key === 'Enter' && event.preventDefault()}
       />

@@ -6,7 +6,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { readExtras } from './read-extras';
   import { offerWith } from './event-extras';
-  import { word } from 'texts:admin-extras';
+  import { t } from 'texts:admin-extras';
 
   let { event, gotUsual }: { event: string; gotUsual: Promise<boolean> } = $props();
   const work = new Work();
@@ -24,12 +24,12 @@
 {#if extras.length}
   <section class="card" data-event-extras>
     <header>
-      <h2>{word('setup.extras')}</h2>
-      <a class="button quiet push" href="/admin/extras">{word('setup.extras.all')}</a>
-      <a class="button" href="/admin/extras/new?event={event}">{word('setup.extra.new')}</a>
+      <h2>{t('setup.extras')}</h2>
+      <a class="button quiet push" href="/admin/extras">{t('setup.extras.all')}</a>
+      <a class="button" href="/admin/extras/new?event={event}">{t('setup.extra.new')}</a>
     </header>
     <div class="in">
-      <p class="small dim" role="status">{word(hasUsual ? 'setup.extras.usual' : 'setup.extras.tick')}</p>
+      <p class="small dim" role="status">{t(hasUsual ? 'setup.extras.usual' : 'setup.extras.tick')}</p>
       {#key work.problem}
         {#each extras.filter(({ events, offered }) => offered || events.includes(event)) as extra (extra.id)}
           <label class="check">
@@ -39,7 +39,7 @@
               onchange={({ currentTarget: { checked } }) => change(() => offerWith(extra.id, event, checked))}
             />
             {extra.name}
-            {#if !extra.offered}<span class="tag">{word('setup.extra.off')}</span>{/if}
+            {#if !extra.offered}<span class="tag">{t('setup.extra.off')}</span>{/if}
           </label>
         {/each}
       {/key}

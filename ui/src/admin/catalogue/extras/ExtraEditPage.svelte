@@ -3,7 +3,6 @@
   import { tick } from 'svelte';
   import { client, given } from '$lib/api/client';
   import { Once } from '$lib/api/idempotency';
-  import { say } from '$lib/i18n/words.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { go, here } from '$lib/navigation/router.svelte';
   import Amount from '$admin/kit/money/Amount.svelte';
@@ -17,7 +16,7 @@
   import EventChecklist from './EventChecklist.svelte';
   import { type Draft, draftOf, emptyDraft, type Fault, readDraft } from './extra';
   import { isUnratedExtra } from './missing-vat-rate';
-  import { word } from 'texts:admin-extras';
+  import { t } from 'texts:admin-extras';
 
   let { id }: { id: string } = $props();
   const isNew = $derived(id === 'new');
@@ -29,7 +28,7 @@
   let form: HTMLFormElement | undefined = $state();
   let version = '';
   const faults = $derived(draft && showsFaults ? readDraft(draft).faults : []);
-  const wrong = (fault: Fault, key: Parameters<typeof word>[0]) => (faults.includes(fault) ? word(key) : '');
+  const wrong = (fault: Fault, key: Parameters<typeof t>[0]) => (faults.includes(fault) ? t(key) : '');
 
   async function read(): Promise<Draft> {
     if (isNew) return emptyDraft(await houseCurrency(), new URLSearchParams(here.query).getAll('event'));
@@ -62,16 +61,13 @@
   }
 </script>
 
-<Head
-  title={isNew ? word('setup.extra.new') : savedName || '…'}
-  back={{ href: '/admin/extras', name: word('setup.extras') }}
->
+<Head title={isNew ? t('setup.extra.new') : savedName || '…'} back={{ href: '/admin/extras', name: t('setup.extras') }}>
   <button class="button main" form="extra" disabled={work.busy || !draft}>{shared('books.save')}</button>
 </Head>
 {#if work.problem?.code === 'precondition-failed'}
   <div class="note warn row" role="alert">
-    <p>{word('setup.changed')}</p>
-    <button class="button push" type="button" onclick={load}>{word('setup.changed.load')}</button>
+    <p>{t('setup.changed')}</p>
+    <button class="button push" type="button" onclick={load}>{t('setup.changed.load')}</button>
   </div>
 {:else if work.problem}<Refusal problem={work.problem} retry={draft ? undefined : load} />{/if}
 {#if draft}
@@ -80,57 +76,57 @@
     <div class="stack">
       <div class="slip stack">
         <Field
-          label={word('setup.name')}
+          label={t('setup.name')}
           maxlength={200}
           wrong={wrong('name', 'setup.name.needed')}
           bind:value={draft.name}
         />
         <Field
-          label={word('setup.description')}
+          label={t('setup.description')}
           maxlength={500}
-          hint={word('setup.extra.description.hint')}
+          hint={t('setup.extra.description.hint')}
           bind:value={draft.description}
         />
         <div class="fields">
           <Amount
-            label={word('setup.extra.price')}
+            label={t('setup.extra.price')}
             {currency}
-            hint={word(isNew ? 'setup.extra.price.hint' : 'setup.extra.price.later')}
+            hint={t(isNew ? 'setup.extra.price.hint' : 'setup.extra.price.later')}
             wrong={wrong('price', 'setup.extra.price.needed')}
             bind:text={draft.price}
           />
           <Field
-            label={word('setup.extra.vat')}
+            label={t('setup.extra.vat')}
             inputmode="decimal"
-            hint={word('setup.extra.vat.hint')}
+            hint={t('setup.extra.vat.hint')}
             wrong={wrong('vat', 'setup.extra.vat.wrong')}
             bind:value={draft.vat}
           />
           <label class="field">
-            <span>{word('setup.extra.currency')}</span>
+            <span>{t('setup.extra.currency')}</span>
             <select bind:value={draft.currency}>
               {#each currencies(currency) as { code, name } (code)}<option value={code}>{code} · {name}</option>{/each}
             </select>
-            <span class="hint">{word('setup.extra.currency.hint')}</span>
+            <span class="hint">{t('setup.extra.currency.hint')}</span>
           </label>
         </div>
       </div>
       <section class="slip stack">
-        <h2>{word('setup.extra.variants')}</h2>
-        <p class="dim">{word('setup.extra.variants.hint')}</p>
+        <h2>{t('setup.extra.variants')}</h2>
+        <p class="dim">{t('setup.extra.variants.hint')}</p>
         {#each variants as variant, nth (variant)}
           <div class="variant">
             <Field
-              label={word('setup.extra.variant', { n: nth + 1 })}
+              label={t('setup.extra.variant', { n: nth + 1 })}
               maxlength={64}
               wrong={wrong(`variant.${nth}.name`, 'setup.extra.variant.wrong')}
               bind:value={variant.name}
             />
-            <Amount label={word('setup.extra.variant.price')} {currency} bind:text={variant.price} />
+            <Amount label={t('setup.extra.variant.price')} {currency} bind:text={variant.price} />
             <button
               class="button quiet"
               type="button"
-              aria-label="{say('remove')}: {variant.name || word('setup.extra.variant', { n: nth + 1 })}"
+              aria-label="{t('remove')}: {variant.name || t('setup.extra.variant', { n: nth + 1 })}"
               onclick={() => variants.splice(nth, 1)}
             >
               ×
@@ -138,43 +134,43 @@
           </div>
         {/each}
         {#if variants.length < EXTRA_VARIANTS_MAX}
-          <button class="button" type="button" onclick={addVariant}>{word('setup.extra.variant.add')}</button>
+          <button class="button" type="button" onclick={addVariant}>{t('setup.extra.variant.add')}</button>
         {/if}
       </section>
       <section class="slip stack">
-        <h2>{word('setup.extra.sale')}</h2>
+        <h2>{t('setup.extra.sale')}</h2>
         <div class="fields">
           <Field
-            label={word('setup.extra.stock')}
+            label={t('setup.extra.stock')}
             inputmode="numeric"
-            hint={word('setup.extra.stock.hint')}
+            hint={t('setup.extra.stock.hint')}
             wrong={wrong('stock', 'setup.whole')}
             bind:value={draft.stock}
           />
           <Field
-            label={word('setup.extra.closes')}
+            label={t('setup.extra.closes')}
             inputmode="numeric"
-            hint={word('setup.extra.closes.hint')}
+            hint={t('setup.extra.closes.hint')}
             wrong={wrong('closes', 'setup.whole')}
             bind:value={draft.closes}
           />
         </div>
         <div>
           <label class="check">
-            <input type="checkbox" bind:checked={draft.isOnePerTicket} />{word('setup.extra.one')}
+            <input type="checkbox" bind:checked={draft.isOnePerTicket} />{t('setup.extra.one')}
           </label>
           <label class="check">
-            <input type="checkbox" bind:checked={draft.isOffered} />{word('setup.extra.offered')}
+            <input type="checkbox" bind:checked={draft.isOffered} />{t('setup.extra.offered')}
           </label>
-          <p class="small dim">{word('setup.extra.offered.hint')}</p>
+          <p class="small dim">{t('setup.extra.offered.hint')}</p>
         </div>
       </section>
     </div>
     <EventChecklist
-      title={word('setup.extra.events')}
+      title={t('setup.extra.events')}
       status={draft.events.length
-        ? word('setup.extra.events.hint', { n: draft.events.length })
-        : word('setup.extra.events.needed')}
+        ? t('setup.extra.events.hint', { n: draft.events.length })
+        : t('setup.extra.events.needed')}
       events={catalogue.events}
       bind:chosen={draft.events}
     />

@@ -9,7 +9,7 @@
   import { Query } from '$admin/kit/query.svelte';
   import { readExtras } from './read-extras';
   import { isUnratedExtra } from './missing-vat-rate';
-  import { word } from 'texts:admin-extras';
+  import { t } from 'texts:admin-extras';
 
   const all = Query.of(readExtras);
 
@@ -20,17 +20,17 @@
   }
 </script>
 
-<Head title={word('setup.extras')}><a class="button main" href="/admin/extras/new">{word('setup.extra.new')}</a></Head>
+<Head title={t('setup.extras')}><a class="button main" href="/admin/extras/new">{t('setup.extra.new')}</a></Head>
 <Loaded of={all}>
   {#snippet children(extras)}
     {#if extras.length}
       <section class="card">
         <DataTable
           columns={[
-            word('setup.name'),
-            word('setup.extra.events'),
-            { name: word('setup.extra.stock'), class: 'n' },
-            { name: word('setup.extra.price'), class: 'n' },
+            t('setup.name'),
+            t('setup.extra.events'),
+            { name: t('setup.extra.stock'), class: 'n' },
+            { name: t('setup.extra.price'), class: 'n' },
           ]}
           rows={extras}
         >
@@ -38,19 +38,19 @@
             <tr data-extra={extra.name}>
               <th scope="row" class="whole grow">
                 <a href="/admin/extras/{extra.id}">{extra.name}</a>
-                {#if !extra.offered}<span class="tag">{word('setup.extra.off')}</span>{/if}
+                {#if !extra.offered}<span class="tag">{t('setup.extra.off')}</span>{/if}
                 {#if extra.variants.length}
                   <span class="small dim variants">{extra.variants.map(({ name }) => name).join(' · ')}</span>
                 {/if}
               </th>
               <td class="whole">
-                {#if extra.events.length}{word('setup.extra.events.count', { n: extra.events.length })}
-                {:else}<span class="tag warn">{word('setup.extra.events.none')}</span>{/if}
+                {#if extra.events.length}{t('setup.extra.events.count', { n: extra.events.length })}
+                {:else}<span class="tag warn">{t('setup.extra.events.none')}</span>{/if}
               </td>
-              <td class="n" data-name={word('setup.extra.stock')}>{extra.stock ?? word('setup.extra.unlimited')}</td>
+              <td class="n" data-name={t('setup.extra.stock')}>{extra.stock ?? t('setup.extra.unlimited')}</td>
               <td class="n">
                 <Exact text={priceOf(extra)} />
-                {#if isUnratedExtra(extra)}<div><span class="tag warn">{word('setup.extra.vat.none')}</span></div>{/if}
+                {#if isUnratedExtra(extra)}<div><span class="tag warn">{t('setup.extra.vat.none')}</span></div>{/if}
               </td>
             </tr>
           {/snippet}
@@ -58,8 +58,8 @@
       </section>
     {:else}
       <div class="card empty">
-        <h2>{word('setup.extras.none')}</h2>
-        <p>{word('setup.extras.none.more')}</p>
+        <h2>{t('setup.extras.none')}</h2>
+        <p>{t('setup.extras.none.more')}</p>
       </div>
     {/if}
   {/snippet}

@@ -7,7 +7,7 @@
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import Field from '$admin/kit/Field.svelte';
   import { amountOf, textOf } from '$admin/kit/money/amounts';
-  import { word } from 'texts:admin-extras';
+  import { t } from 'texts:admin-extras';
 
   type Props = { fund: Schemas['Fund'] | undefined; currency: string; ondone: () => void; onno: () => void };
   let { fund, currency, ondone, onno }: Props = $props();
@@ -38,32 +38,32 @@
 </script>
 
 <ActionDialog
-  title={fund?.name ?? word('setup.fund.new')}
+  title={fund?.name ?? t('setup.fund.new')}
   does={shared('books.save')}
   ready={amounts.every(Boolean)}
   request={typed}
   run={save}
   {onno}
 >
-  <Field label={word('setup.name')} required pattern=".*\S.*" maxlength={200} bind:value={typed.name} />
+  <Field label={t('setup.name')} required pattern=".*\S.*" maxlength={200} bind:value={typed.name} />
   <label class="field">
-    <span>{word('setup.description')}</span>
+    <span>{t('setup.description')}</span>
     <textarea rows="3" maxlength="500" bind:value={typed.description}></textarea>
   </label>
-  <p class="small dim">{word('setup.fund.amounts')}</p>
+  <p class="small dim">{t('setup.fund.amounts')}</p>
   <div class="fields">
     {#each typed.amounts as text, n (n)}
       <Amount
-        label={word('setup.fund.amount', { n: n + 1 })}
+        label={t('setup.fund.amount', { n: n + 1 })}
         {currency}
-        wrong={amountOf(text, currency) === 0 ? word('setup.fund.amount.zero') : ''}
+        wrong={amountOf(text, currency) === 0 ? t('setup.fund.amount.zero') : ''}
         bind:text={() => text, (to) => (typed.amounts[n] = to)}
       />
     {/each}
   </div>
   <div>
-    <label class="check"><input type="checkbox" bind:checked={typed.offered} />{word('setup.fund.offered')}</label>
-    <p class="small dim">{word('setup.fund.offered.hint')}</p>
+    <label class="check"><input type="checkbox" bind:checked={typed.offered} />{t('setup.fund.offered')}</label>
+    <p class="small dim">{t('setup.fund.offered.hint')}</p>
   </div>
 </ActionDialog>
 

@@ -14,7 +14,7 @@
   import { houseCurrency } from '$admin/shared/books/currencies';
   import FundEditDialog from './FundEditDialog.svelte';
   import { readFunds } from './read-extras';
-  import { word } from 'texts:admin-extras';
+  import { t } from 'texts:admin-extras';
 
   let { id: _ }: { id: string } = $props();
   const link = `${location.origin}/donate?of=${organization()}`;
@@ -37,9 +37,9 @@
   }
 </script>
 
-<Head title={word('setup.funds')}>
+<Head title={t('setup.funds')}>
   <button class="button main" type="button" disabled={!funds} onclick={() => (edited = {})}>
-    {word('setup.fund.new')}
+    {t('setup.fund.new')}
   </button>
 </Head>
 {#if work.problem}<Refusal problem={work.problem} retry={load} />
@@ -52,47 +52,47 @@
         <li data-fund={fund.name}>
           <div class="what">
             <strong>{fund.name}</strong>
-            {#if !fund.offered}<span class="tag">{word('setup.fund.closed')}</span>{/if}
+            {#if !fund.offered}<span class="tag">{t('setup.fund.closed')}</span>{/if}
             <div>{fund.description}</div>
             <div class="small dim">
               <Exact text={fund.amounts.map((amount) => money({ amount, currency }, true)).join(' · ')} />
             </div>
             <div data-donated>
               {#if total}
-                <Filled text={word('setup.fund.donated')} sum={total.donated.map((one) => money(one)).join(' + ')} />
+                <Filled text={t('setup.fund.donated')} sum={total.donated.map((one) => money(one)).join(' + ')} />
                 {#if total.donors}· <a href={listAddress({ fund: fund.id })}>
-                    {word('setup.fund.donors', { n: total.donors })}
+                    {t('setup.fund.donors', { n: total.donors })}
                   </a>{/if}
               {:else if !totals.problem}<span class="dim">
-                  {totals.value ? word('setup.fund.donated.none') : '…'}
+                  {totals.value ? t('setup.fund.donated.none') : '…'}
                 </span>{/if}
             </div>
           </div>
           <button
             class="button"
             type="button"
-            aria-label="{word('setup.fund.edit')}: {fund.name}"
+            aria-label="{t('setup.fund.edit')}: {fund.name}"
             onclick={() => (edited = { fund })}
           >
-            {word('setup.fund.edit')}
+            {t('setup.fund.edit')}
           </button>
         </li>
       {/each}
     </ul>
     <section class="card">
-      <header><h2>{word('setup.funds.link')}</h2></header>
+      <header><h2>{t('setup.funds.link')}</h2></header>
       <div class="in">
         {#if funds.some(({ offered }) => offered)}
           <p><a href={link} target="_blank" data-donate-link><Exact text={link} /></a></p>
-          <Copy text={link} label={word('setup.funds.copy')} />
-        {:else}<p class="dim">{word('setup.funds.closed')}</p>{/if}
+          <Copy text={link} label={t('setup.funds.copy')} />
+        {:else}<p class="dim">{t('setup.funds.closed')}</p>{/if}
       </div>
     </section>
   </div>
 {:else if funds}
   <div class="card empty">
-    <h2>{word('setup.funds.none')}</h2>
-    <p>{word('setup.funds.none.more')}</p>
+    <h2>{t('setup.funds.none')}</h2>
+    <p>{t('setup.funds.none.more')}</p>
   </div>
 {:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
 {#if edited}<FundEditDialog fund={edited.fund} {currency} ondone={saved} onno={() => (edited = undefined)} />{/if}

@@ -1,13 +1,12 @@
 <!-- The rows of a form for presales: who can buy early, and from when. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { say } from '$lib/i18n/words.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { PRESALES_MAX } from '$admin/kit/limits';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { type Group, readGroups } from './presale-groups';
   import { type Row } from './presale-form';
-  import { word } from 'texts:admin-presales';
+  import { t } from 'texts:admin-presales';
 
   let { rows = $bindable() }: { rows: Row[] } = $props();
   const work = new Work();
@@ -28,27 +27,27 @@
   {#if work.problem}<Refusal problem={work.problem} retry={load} />
   {:else if groups}
     {#each rows as row, nth (row)}
-      <div class="presale" role="group" aria-label={word('pre.nth', { n: nth + 1 })}>
+      <div class="presale" role="group" aria-label={t('pre.nth', { n: nth + 1 })}>
         <label class="field">
-          <span>{word('pre.who')}</span>
+          <span>{t('pre.who')}</span>
           <select required bind:value={row.who} onchange={() => (row.differs = false)}>
             {#if !groups.some(({ who }) => who === row.who)}
-              <option value={row.who} disabled>{word(row.who ? 'pre.deleted' : 'pre.choose')}</option>
+              <option value={row.who} disabled>{t(row.who ? 'pre.deleted' : 'pre.choose')}</option>
             {/if}
             {#each groups as { kind, who, name } (who)}
-              <option value={who} disabled={isTaken(who, row)}>{word(`pre.${kind}`, { name })}</option>
+              <option value={who} disabled={isTaken(who, row)}>{t(`pre.${kind}`, { name })}</option>
             {/each}
           </select>
         </label>
         <label class="field">
-          <span>{word('pre.from')}</span>
+          <span>{t('pre.from')}</span>
           <input type="datetime-local" max="9999-12-31T23:59" required={!row.differs} bind:value={row.from} />
-          {#if row.differs}<span class="hint">{word('pre.differs')}</span>{/if}
+          {#if row.differs}<span class="hint">{t('pre.differs')}</span>{/if}
         </label>
         <button
           class="button quiet"
           type="button"
-          aria-label="{say('remove')}: {word('pre.nth', { n: nth + 1 })}"
+          aria-label="{t('remove')}: {t('pre.nth', { n: nth + 1 })}"
           onclick={() => rows.splice(nth, 1)}
         >
           ×
@@ -57,9 +56,9 @@
     {/each}
     <div class="row">
       {#if rows.length < Math.min(PRESALES_MAX, groups.length)}
-        <button class="button" type="button" onclick={add}>{word('pre.add')}</button>
+        <button class="button" type="button" onclick={add}>{t('pre.add')}</button>
       {/if}
-      <span class="small dim">{word(groups.length ? 'pre.hint' : 'pre.nobody')}</span>
+      <span class="small dim">{t(groups.length ? 'pre.hint' : 'pre.nobody')}</span>
     </div>
   {/if}
 </div>

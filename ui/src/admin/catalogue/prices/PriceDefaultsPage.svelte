@@ -8,7 +8,7 @@
   import { readDefaults, saveDefaults, withDefaults } from './defaults';
   import Extras from './Extras.svelte';
   import { faults as faultsOf, pricesOf, type Sheet, sheetOf } from './sheet';
-  import { word } from 'texts:admin-prices';
+  import { t } from 'texts:admin-prices';
 
   let { id: _ }: { id: string } = $props();
   const work = new Work();
@@ -33,10 +33,10 @@
     });
 </script>
 
-<Head title={word('prices.defaults')} />
+<Head title={t('prices.defaults')} />
 {#if work.problem}<Refusal problem={work.problem} retry={sheet ? undefined : load} />{/if}
 {#if sheet}
-  <p>{word('prices.defaults.hint')}</p>
+  <p>{t('prices.defaults.hint')}</p>
   <Extras bind:sheet {faults} places={new Map()} fresh>
     <p class="row">
       <button
@@ -45,11 +45,11 @@
         disabled={work.busy || faults.length > 0}
         onclick={() => sheet && save(sheet)}
       >
-        {word('prices.defaults.save')}
+        {t('prices.defaults.save')}
       </button>
       <span role="status">
-        {#if faults[0]}{word(`prices.wrong.${faults[0].what}`, { name: faults[0].name })}
-        {:else if saved === JSON.stringify(sheet)}{word('prices.defaults.saved')}{/if}
+        {#if faults[0]}{t(`prices.wrong.${faults[0].what}`, { name: faults[0].name })}
+        {:else if saved === JSON.stringify(sheet)}{t('prices.defaults.saved')}{/if}
       </span>
     </p>
   </Extras>

@@ -9,7 +9,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import ChangePreviewDialog from './ChangePreviewDialog.svelte';
   import { type Edit, type Row, rowsForPlan } from './preview-rows';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes';
 
   type Props = { showtimes: Schemas['Showtime'][]; ondone: (changed: Row[]) => unknown; onclose: () => void };
   let { showtimes, ondone, onclose }: Props = $props();
@@ -83,11 +83,11 @@
 </script>
 
 <ChangePreviewDialog
-  title={word('change.ask.capacity')}
+  title={t('change.ask.capacity')}
   {edits}
   intended="fewer_places"
   partSize={rowsForPlan(seatsMax)}
-  action={(n) => word('change.yes', { n })}
+  action={(n) => t('change.yes', { n })}
   ondone={done}
   {onclose}
 >
@@ -97,7 +97,7 @@
         <span>{name}</span>
         <input type="number" min="1" max={PLAN_PLACES_MAX} bind:value={wanted[name]} oninput={typed} />
         <span class="hint">
-          {word('change.capacity.now', { numbers: [...new Set(alike.map((area) => area.capacity))].join(', ') })}
+          {t('change.capacity.now', { numbers: [...new Set(alike.map((area) => area.capacity))].join(', ') })}
         </span>
       </label>
     {/each}

@@ -3,7 +3,7 @@
   import type { Schemas } from '$lib/api/client';
   import { download } from '$lib/components/download';
   import Exact from '$lib/components/Exact.svelte';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes';
 
   type Props = {
     customers: Schemas['ChangeCustomers'];
@@ -23,23 +23,23 @@
 
 <section class="stack" aria-labelledby="preview-customers">
   <h3 id="preview-customers">
-    {customers.by_email ? word('change.mail', { n: customers.by_email }) : word('change.customers')}
+    {customers.by_email ? t('change.mail', { n: customers.by_email }) : t('change.customers')}
   </h3>
-  {#if customers.by_email && !hasMailServer}<p class="note warn">{word('change.mail.none')}</p>{/if}
-  {#if unpaid}<p>{word('change.mail.unpaid', { n: unpaid })}</p>{/if}
+  {#if customers.by_email && !hasMailServer}<p class="note warn">{t('change.mail.none')}</p>{/if}
+  {#if unpaid}<p>{t('change.mail.unpaid', { n: unpaid })}</p>{/if}
   {#if customers.without_email}
-    <p class="note warn">{word('change.phone', { n: customers.without_email })}</p>
+    <p class="note warn">{t('change.phone', { n: customers.without_email })}</p>
   {/if}
   {#if customers.to_phone.length}
-    {#if keepsList}<p>{word('change.phone.stays')}</p>{/if}
+    {#if keepsList}<p>{t('change.phone.stays')}</p>{/if}
     <button class="button" type="button" onclick={saveList}>
-      {word('change.phone.list', { n: customers.to_phone.length })}
+      {t('change.phone.list', { n: customers.to_phone.length })}
     </button>
   {/if}
   {#if email}
     <article class="card">
       <header>
-        <span class="dim">{word('change.mail.to', { address: email.to })}</span><strong>
+        <span class="dim">{t('change.mail.to', { address: email.to })}</span><strong>
           <Exact text={email.subject} />
         </strong>
       </header>

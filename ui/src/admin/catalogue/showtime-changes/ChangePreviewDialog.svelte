@@ -4,14 +4,13 @@
   import type { Schemas } from '$lib/api/client';
   import { CHANGED_SHOWTIMES_MAX } from '$admin/kit/limits';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { tell } from 'texts:admin';
   import ChangeMailPreview from './ChangeMailPreview.svelte';
   import { pending } from './pending.svelte';
   import { Review } from './review.svelte';
   import { changesSchedule, type Edit, type Row } from './preview-rows';
   import ChangePreviewTable from './ChangePreviewTable.svelte';
   import ChangePreviewTotals from './ChangePreviewTotals.svelte';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin+admin-changes';
 
   type Props = {
     title: string;
@@ -109,12 +108,12 @@
   <div class="heading">
     <h2 id="preview-title">{title}</h2>
     {#if titles.length === 1}<span class="dim">{titles[0]}</span>{/if}
-    <span class="tag push">{changed.length ? word('change.done', { n: changed.length }) : word('change.not-yet')}</span>
+    <span class="tag push">{changed.length ? t('change.done', { n: changed.length }) : t('change.not-yet')}</span>
   </div>
   <div class="columns" inert={isBusy}>
     <div class="stack">
       <div class="card"><div class="in stack form">{@render children()}</div></div>
-      {#if parts > 1}<p class="note warn">{word('change.part', { part, parts, n: partSize })}</p>{/if}
+      {#if parts > 1}<p class="note warn">{t('change.part', { part, parts, n: partSize })}</p>{/if}
       {#if preview}
         <ChangePreviewTotals {preview} hasChoice={!!choice} />
         <ChangePreviewTable {review} showsTitles={titles.length > 1} {detail} />
@@ -135,20 +134,20 @@
         <Refusal problem={review.problem} retry={review.isCurrent ? undefined : () => review.refresh()} />
       </div>
     {:else if review.wasOutdated}
-      <div class="alert note warn" role="alert">{word('change.outdated')}</div>
+      <div class="alert note warn" role="alert">{t('change.outdated')}</div>
     {/if}
     <p role="status">
-      {#if !edits}{word('change.incomplete')}
-      {:else if !review.isCurrent}{review.problem ? '' : word('change.checking')}
+      {#if !edits}{t('change.incomplete')}
+      {:else if !review.isCurrent}{review.problem ? '' : t('change.checking')}
       {:else if included.length}
-        <strong>{word('change.will', { n: included.length })}</strong>
-        <span class="small dim">{word(`change.timing.${timing}`, { n: delayed })}</span>
-      {:else}{word('change.nothing')}{/if}
+        <strong>{t('change.will', { n: included.length })}</strong>
+        <span class="small dim">{t(`change.timing.${timing}`, { n: delayed })}</span>
+      {:else}{t('change.nothing')}{/if}
     </p>
-    <button class="button" type="button" disabled={isBusy} onclick={() => dialog.close()}>{tell('confirm.no')}</button>
+    <button class="button" type="button" disabled={isBusy} onclick={() => dialog.close()}>{t('confirm.no')}</button>
     <button class="button {isGrave ? 'call-off' : 'main'}" type="button" disabled={!isReady} onclick={apply}>
       {#if included.length || mayBeEmpty}{action(included.length, preview?.customers?.refunds ?? [])}
-      {:else}{part < parts ? word('change.part.next') : word('change.apply')}{/if}
+      {:else}{part < parts ? t('change.part.next') : t('change.apply')}{/if}
     </button>
   </div>
 </dialog>

@@ -9,7 +9,7 @@
   import { word as auditWord } from '$admin/identity/audit/words';
   import type { Review } from './review.svelte';
   import { canInclude, type Row, statusOf, when } from './preview-rows';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes';
 
   type Props = { row: Row; review: Review; showsTitle: boolean; detail?: Snippet<[Row]> };
   let { row, review, showsTitle, detail }: Props = $props();
@@ -27,20 +27,20 @@
       ...describe(change, row.zone),
     }));
     const values = [row.places_before, row.places_after].map((n) => n.toLocaleString(locale())).join(' → ');
-    if (row.places_before !== row.places_after) described.unshift({ label: word('change.capacity'), values });
+    if (row.places_before !== row.places_after) described.unshift({ label: t('change.capacity'), values });
     return described.sort((a, b) => Number(!a.values) - Number(!b.values));
   });
 
   /** The server only says that they change. */
   function presaleTimes(): { values: string } | undefined {
     const times = review.presalesOf(row)?.map(({ from }) => when(from, row.zone));
-    return times && { values: times.join(' · ') || word('change.presales.none') };
+    return times && { values: times.join(' · ') || t('change.presales.none') };
   }
 
   function explain(warning: Row['warnings'][number]): string {
     if (warning.kind === 'clash')
-      return word('change.warning.clash', { title: warning.title, when: when(warning.starts_at, row.zone) });
-    return word(`change.warning.${warning.kind}`, 'count' in warning ? { n: warning.count } : {});
+      return t('change.warning.clash', { title: warning.title, when: when(warning.starts_at, row.zone) });
+    return t(`change.warning.${warning.kind}`, 'count' in warning ? { n: warning.count } : {});
   }
 </script>
 
@@ -62,7 +62,7 @@
         </span>
       </label>
     </th>
-    <td class="n" data-name={word('change.sold')}>{row.sold.toLocaleString(locale())}</td>
+    <td class="n" data-name={t('change.sold')}>{row.sold.toLocaleString(locale())}</td>
     <td class="whole values">
       {#each showsAll ? changes : changes.slice(0, SHOWN_MAX) as { label, values }, index (index)}
         <div><span class="dim">{label}:</span> <Exact text={values ?? auditWord('audit.changed')} /></div>
@@ -75,7 +75,7 @@
         </span>
       {/if}
     </td>
-    <td><span class="tag {TAGS[status]}">{word(`change.status.${status}`)}</span></td>
+    <td><span class="tag {TAGS[status]}">{t(`change.status.${status}`)}</span></td>
   </tr>
   {#if isFlagged}
     <tr class="caution">
@@ -96,7 +96,7 @@
             {@const isTicked = review.isTicked(row)}
             <span class="acts">
               <button type="button" onclick={() => review.decide([row], !isTicked)}>
-                {word(isTicked ? 'change.exclude' : 'change.include')}
+                {t(isTicked ? 'change.exclude' : 'change.include')}
               </button>
             </span>
           {/if}

@@ -4,7 +4,7 @@
   import ChangePreviewRow from './ChangePreviewRow.svelte';
   import type { Review } from './review.svelte';
   import { canInclude, type Row } from './preview-rows';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes';
 
   let { review, showsTitles, detail }: { review: Review; showsTitles: boolean; detail?: Snippet<[Row]> } = $props();
   const FIRST_ROWS = 50;
@@ -25,28 +25,28 @@
 
 <section class="card" aria-labelledby="preview-rows" aria-busy={!review.isCurrent}>
   <header>
-    <h3 id="preview-rows">{word('change.what')}</h3>
+    <h3 id="preview-rows">{t('change.what')}</h3>
     {#if showsTitles}
-      <select class="input" aria-label={word('change.event')} bind:value={title}>
-        <option value="">{word('change.event.any')}</option>
+      <select class="input" aria-label={t('change.event')} bind:value={title}>
+        <option value="">{t('change.event.any')}</option>
         {#each titles as one (one)}<option>{one}</option>{/each}
       </select>
     {/if}
     {#if flagged.length && flagged.length < ofEvent.length}
       <label class="check">
-        <input type="checkbox" bind:checked={onlyFlagged} />{word('change.flagged', { n: flagged.length })}
+        <input type="checkbox" bind:checked={onlyFlagged} />{t('change.flagged', { n: flagged.length })}
       </label>
     {/if}
     {#if all.length > 1}
       <span class="acts push">
         {#if safe.length}<button type="button" onclick={() => review.decide(safe, true)}>
-            {word('change.include.safe', { n: safe.length })}
+            {t('change.include.safe', { n: safe.length })}
           </button>{/if}
         {#if warned.length > 1}<button type="button" onclick={() => review.decide(warned, true)}>
-            {word('change.include.warned', { n: warned.length })}
+            {t('change.include.warned', { n: warned.length })}
           </button>{/if}
         {#if ticked.length}<button type="button" onclick={() => review.decide(ticked, false)}>
-            {word('change.include.none')}
+            {t('change.include.none')}
           </button>{/if}
       </span>
     {/if}
@@ -55,10 +55,10 @@
     <table class="list-table cards">
       <thead>
         <tr>
-          <th scope="col">{word('change.performance')}</th>
-          <th scope="col" class="n">{word('change.sold')}</th>
-          <th scope="col">{word('change.values')}</th>
-          <th scope="col">{word('change.status')}</th>
+          <th scope="col">{t('change.performance')}</th>
+          <th scope="col" class="n">{t('change.sold')}</th>
+          <th scope="col">{t('change.values')}</th>
+          <th scope="col">{t('change.status')}</th>
         </tr>
       </thead>
       {#each showsAll ? rows : rows.slice(0, FIRST_ROWS) as row (row.id)}<ChangePreviewRow
@@ -72,7 +72,7 @@
   {#if !showsAll && rows.length > FIRST_ROWS}
     <footer>
       <button class="button" type="button" onclick={() => (showsAll = true)}>
-        {word('change.rows.all', { n: rows.length })}
+        {t('change.rows.all', { n: rows.length })}
       </button>
     </footer>
   {/if}

@@ -4,7 +4,7 @@
   import { locale, money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes';
 
   let { preview, hasChoice }: { preview: Schemas['ChangePreview']; hasChoice: boolean } = $props();
   const { showtimes: rows, customers } = $derived(preview);
@@ -14,32 +14,32 @@
 
 <dl class="figures">
   <div>
-    <dt>{word('change.performances')}</dt>
-    <dd data-included={included.length}>{word('change.of', { n: included.length, all: rows.length })}</dd>
-    {#if included.length < rows.length}<dd>{word('change.stay', { n: rows.length - included.length })}</dd>{/if}
+    <dt>{t('change.performances')}</dt>
+    <dd data-included={included.length}>{t('change.of', { n: included.length, all: rows.length })}</dd>
+    {#if included.length < rows.length}<dd>{t('change.stay', { n: rows.length - included.length })}</dd>{/if}
   </div>
   <div>
-    <dt>{word('change.tickets')}</dt>
+    <dt>{t('change.tickets')}</dt>
     <dd data-tickets>{sold.toLocaleString(locale())}</dd>
   </div>
   {#if customers}
     {@const people = customers.by_email + customers.without_email}
     {#if people}
       <div>
-        <dt>{word('change.customers')}</dt>
+        <dt>{t('change.customers')}</dt>
         <dd data-people={people}>{people.toLocaleString(locale())}</dd>
-        {#if customers.without_email}<dd>{word('change.customers.without', { n: customers.without_email })}</dd>{/if}
+        {#if customers.without_email}<dd>{t('change.customers.without', { n: customers.without_email })}</dd>{/if}
       </div>
     {/if}
     {#each customers.refunds as { total, online, unpaid } (total.currency)}
       {@const paid = { ...total, amount: total.amount - unpaid.amount }}
       {@const shares = { online, desk: { ...total, amount: paid.amount - online.amount }, unpaid }}
       <div>
-        <dt>{word(hasChoice ? 'change.refund.most' : 'change.refund')}</dt>
+        <dt>{t(hasChoice ? 'change.refund.most' : 'change.refund')}</dt>
         <dd><Exact text={money(paid)} /></dd>
         {#each ['online', 'desk', 'unpaid'] as const as way (way)}
           {#if shares[way].amount > 0}<dd>
-              <Filled text={word(`change.money.${way}`)} price={money(shares[way])} />
+              <Filled text={t(`change.money.${way}`)} price={money(shares[way])} />
             </dd>{/if}
         {/each}
       </div>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import type { Edit } from './preview-rows';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes';
 
   type Props = { showtimes: Schemas['Showtime'][]; edits: Edit[]; isReplaced: boolean };
   let { showtimes, edits, isReplaced }: Props = $props();
@@ -15,8 +15,8 @@
 
 {#if ended.length}
   <p class="note warn" role="status">
-    <strong>{word('change.choice.ends', { n: ended.length })}</strong>
-    {#if isReplaced}{word('change.choice.ends.replaced')}
-    {:else if ended.some(({ choice }) => choice?.default !== 'keep')}{word('change.choice.ends.default')}{/if}
+    <strong>{t('change.choice.ends', { n: ended.length })}</strong>
+    {#if isReplaced}{t('change.choice.ends.replaced')}
+    {:else if ended.some(({ choice }) => choice?.default !== 'keep')}{t('change.choice.ends.default')}{/if}
   </p>
 {/if}

@@ -2,26 +2,26 @@
 <script lang="ts">
   import { cluster } from '$lib/api/clock';
   import { type ChoiceDraft, choiceOf } from './choice';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes';
 
   let { draft = $bindable(), isPostponed }: { draft: ChoiceDraft; isPostponed: boolean } = $props();
   const isValid = $derived(!!choiceOf(draft, cluster.now()));
 </script>
 
-<p>{word('change.choice.more')}</p>
+<p>{t('change.choice.more')}</p>
 <div class="fields">
   <label class="field">
-    <span>{word('change.choice.until')}</span>
+    <span>{t('change.choice.until')}</span>
     <input type="datetime-local" required aria-invalid={!isValid} bind:value={draft.until} />
-    {#if !isValid}<span class="wrong">{word('change.choice.until.wrong')}</span>{/if}
+    {#if !isValid}<span class="wrong">{t('change.choice.until.wrong')}</span>{/if}
   </label>
   <label class="field">
-    <span>{word('change.choice.default')}</span>
+    <span>{t('change.choice.default')}</span>
     <select bind:value={draft.default}>
-      {#if isPostponed}<option value="keep">{word('change.choice.keep')}</option>{/if}
-      <option value="refund">{word('change.choice.refund')}</option>
-      <option value="credit">{word('change.choice.credit')}</option>
+      {#if isPostponed}<option value="keep">{t('change.choice.keep')}</option>{/if}
+      <option value="refund">{t('change.choice.refund')}</option>
+      <option value="credit">{t('change.choice.credit')}</option>
     </select>
   </label>
 </div>
-{#if draft.default === 'credit'}<p class="note warn">{word('change.choice.law')}</p>{/if}
+{#if draft.default === 'credit'}<p class="note warn">{t('change.choice.law')}</p>{/if}

@@ -10,14 +10,14 @@
   import { may } from '$admin/shared/session/session.svelte';
   import { type ChoiceDraft, choiceOf, newChoice } from './choice';
   import CustomerChoiceFields from './CustomerChoiceFields.svelte';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes';
 
   let { showtime, ondone }: { showtime: Schemas['Showtime']; ondone: () => unknown } = $props();
   const work = new Work();
   let draft: ChoiceDraft | undefined = $state();
   const isPostponed = $derived(showtime.state !== 'cancelled');
   const body = $derived(draft && choiceOf(draft, cluster.now()));
-  const title = $derived(word(showtime.choice ? 'change.choice.edit' : 'change.choice.offer'));
+  const title = $derived(t(showtime.choice ? 'change.choice.edit' : 'change.choice.offer'));
 
   async function save(): Promise<void> {
     if (!body) return;
@@ -32,7 +32,7 @@
 {#if showtime.choice}
   {@const { until, default: outcome } = showtime.choice}
   <p data-choice={outcome}>
-    <Filled text={word(`change.choice.open.${outcome}`)} when={dateTime(until, showtime.zone ?? 'UTC')} />
+    <Filled text={t(`change.choice.open.${outcome}`)} when={dateTime(until, showtime.zone ?? 'UTC')} />
   </p>
 {/if}
 {#if may('manage')}
@@ -45,7 +45,7 @@
 {#if draft}
   <Confirm
     {title}
-    does={word('change.choice.send')}
+    does={t('change.choice.send')}
     busy={work.busy}
     ready={!!body}
     onyes={() => work.do(save)}

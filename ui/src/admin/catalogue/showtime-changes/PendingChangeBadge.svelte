@@ -3,7 +3,7 @@
   import { time } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
   import { kindOf, pending } from './pending.svelte';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes';
 
   let { id }: { id: string } = $props();
   const waiting = $derived(pending.showtimes[id]);
@@ -12,6 +12,6 @@
 {#if waiting}
   {@const kind = kindOf(waiting)}
   <span class="tag {kind === 'cancelled' ? 'bad' : 'warn'}">
-    <Filled text={word(`undo.at.${kind}`)} time={time(waiting.due_at, waiting.zone)} />
+    <Filled text={t(`undo.at.${kind}`)} time={time(waiting.due_at, waiting.zone)} />
   </span>
 {/if}

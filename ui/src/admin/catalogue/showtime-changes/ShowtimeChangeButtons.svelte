@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
   import { appliesTo, type Form, KINDS, newForm } from './change-form';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes';
 
   let { selected, onask }: { selected: Schemas['Showtime'][]; onask: (form: Form) => void } = $props();
   const events = $derived([...new Set(selected.map((one) => one.event))]);
@@ -28,11 +28,11 @@
 
 {#each kinds as kind (kind)}
   <button class="button" class:stop={kind === 'cancelled'} type="button" onclick={() => onask(newForm(kind, selected))}>
-    {word(`change.do.${kind}`)}
+    {t(`change.do.${kind}`)}
   </button>
   {#if kind === 'time' && events.length === 1}
     <a class="button" href="/admin/prices/{events[0]}?dates={selected.map((one) => one.id).join()}">
-      {word('change.do.prices')}
+      {t('change.do.prices')}
     </a>
   {/if}
 {/each}

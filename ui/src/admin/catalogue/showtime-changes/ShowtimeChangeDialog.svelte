@@ -5,7 +5,6 @@
   import { money } from '$lib/i18n/format';
   import { costsMoney } from '$domain/showtimes/sale';
   import { LIMITS } from '$admin/catalogue/showtimes/patches';
-  import { word as datesWord } from 'texts:admin-dates';
   import EventUnpayableWarning from '$admin/catalogue/events/EventUnpayableWarning.svelte';
   import PresaleFields from '$admin/catalogue/presales/PresaleFields.svelte';
   import CapacityChangeDialog from './CapacityChangeDialog.svelte';
@@ -15,7 +14,7 @@
   import { concerned, editsOf, type Form, MINUTES_MAX } from './change-form';
   import ChangePreviewDialog from './ChangePreviewDialog.svelte';
   import type { Row } from './preview-rows';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes+admin-dates';
 
   type Props = {
     form: Form;
@@ -38,7 +37,7 @@
   function action(n: number, refunds: Schemas['ChangeRefunds'][]): string {
     const paid = refunds.map(({ total, unpaid }) => ({ ...total, amount: total.amount - unpaid.amount }));
     const price = paid.flatMap((sum) => (sum.amount ? money(sum) : [])).join(' + ');
-    if (price && !offersChoice) return word('change.yes.refund', { n, price });
+    if (price && !offersChoice) return t('change.yes.refund', { n, price });
     if (
       kind === 'time' ||
       kind === 'length' ||
@@ -47,9 +46,9 @@
       kind === 'presales' ||
       kind === 'limits'
     )
-      return word('change.yes', { n });
-    if (kind === 'postponed' && form.hasNewDate) return word('change.yes.moved', { n });
-    return word(`change.yes.${kind === 'reinstate' ? 'on_sale' : kind}`, { n });
+      return t('change.yes', { n });
+    if (kind === 'postponed' && form.hasNewDate) return t('change.yes.moved', { n });
+    return t(`change.yes.${kind === 'reinstate' ? 'on_sale' : kind}`, { n });
   }
 </script>
 
@@ -62,8 +61,8 @@
 {/snippet}
 {#snippet reason()}
   <label class="field">
-    <span>{word('change.reason')}</span><input maxlength="400" bind:value={form.reason} /><span class="hint">
-      {word('change.reason.hint')}
+    <span>{t('change.reason')}</span><input maxlength="400" bind:value={form.reason} /><span class="hint">
+      {t('change.reason.hint')}
     </span>
   </label>
 {/snippet}
@@ -72,7 +71,7 @@
   <CapacityChangeDialog {showtimes} {ondone} {onclose} />
 {:else}
   <ChangePreviewDialog
-    title={word(`change.ask.${kind}`)}
+    title={t(`change.ask.${kind}`)}
     {edits}
     refunds={kind === 'cancelled' && form.refunds !== 'choice' ? form.refunds : 'later'}
     {choice}
@@ -83,31 +82,31 @@
     {onclose}
   >
     {#if kind === 'time'}
-      <div class="fields">{@render clock(word('change.clock'), word('change.clock.hint'))}{@render reason()}</div>
+      <div class="fields">{@render clock(t('change.clock'), t('change.clock.hint'))}{@render reason()}</div>
     {:else if kind === 'length'}
       <div class="fields">
         <label class="field">
-          <span>{datesWord('dates.lasts')}</span>
+          <span>{t('dates.lasts')}</span>
           <input type="number" min="1" max={MINUTES_MAX} required bind:value={form.minutes} />
         </label>
       </div>
     {:else if kind === 'opening'}
       <div class="fields">
         <label class="field">
-          <span>{word('change.opens')}</span>
+          <span>{t('change.opens')}</span>
           <select bind:value={form.opens}>
             {#each ['at', 'before', 'now'] as const as one (one)}<option value={one}>
-                {word(`change.opens.${one}`)}
+                {t(`change.opens.${one}`)}
               </option>{/each}
           </select>
         </label>
         {#if form.opens === 'at'}
           <label class="field">
-            <span>{word('change.opens.when')}</span><input type="datetime-local" required bind:value={form.opensAt} />
+            <span>{t('change.opens.when')}</span><input type="datetime-local" required bind:value={form.opensAt} />
           </label>
         {:else if form.opens === 'before'}
           <label class="field">
-            <span>{word('change.opens.days')}</span><input
+            <span>{t('change.opens.days')}</span><input
               type="number"
               min="0"
               max="999"
@@ -115,7 +114,7 @@
               bind:value={form.daysBefore}
             />
           </label>
-          {@render clock(word('change.opens.clock'))}
+          {@render clock(t('change.opens.clock'))}
         {/if}
       </div>
     {:else if kind === 'presales'}
@@ -123,21 +122,21 @@
     {:else if kind === 'limits'}
       <div class="fields">
         <label class="field">
-          <span>{word('change.limit')}</span>
+          <span>{t('change.limit')}</span>
           <select
             bind:value={
               () => form.limit, (limit) => Object.assign(form, { limit, value: limit === 'singles' ? 'off' : '' })
             }
           >
-            {#each LIMITS as limit (limit)}<option value={limit}>{datesWord(`dates.${limit}`)}</option>{/each}
+            {#each LIMITS as limit (limit)}<option value={limit}>{t(`dates.${limit}`)}</option>{/each}
           </select>
         </label>
         <label class="field">
-          <span>{datesWord(`dates.${form.limit}`)}</span>
+          <span>{t(`dates.${form.limit}`)}</span>
           {#if form.limit === 'singles'}
             <select bind:value={form.value}>
               {#each ['off', 'aisle_ok', 'strict'] as const as rule (rule)}<option value={rule}>
-                  {datesWord(`dates.singles.${rule}`)}
+                  {t(`dates.singles.${rule}`)}
                 </option>{/each}
             </select>
           {:else}
@@ -149,31 +148,31 @@
               {step}
               bind:value={() => form.value, (to) => (form.value = String(to ?? ''))}
             />
-            <span class="hint">{word('change.limit.hint')}</span>
+            <span class="hint">{t('change.limit.hint')}</span>
           {/if}
         </label>
       </div>
     {:else if kind === 'postponed'}
       <fieldset class="field">
-        <legend>{word('change.new')}</legend>
+        <legend>{t('change.new')}</legend>
         <label class="check">
-          <input type="radio" name="new-date" value={false} bind:group={form.hasNewDate} />{word('change.new.open')}
+          <input type="radio" name="new-date" value={false} bind:group={form.hasNewDate} />{t('change.new.open')}
         </label>
         <label class="check">
-          <input type="radio" name="new-date" value={true} bind:group={form.hasNewDate} />{word('change.new.known')}
+          <input type="radio" name="new-date" value={true} bind:group={form.hasNewDate} />{t('change.new.known')}
         </label>
       </fieldset>
       <div class="fields">
         {#if form.hasNewDate}
           <label class="field">
-            <span>{word(showtimes.length > 1 ? 'change.new.first' : 'change.new.day')}</span><input
+            <span>{t(showtimes.length > 1 ? 'change.new.first' : 'change.new.day')}</span><input
               type="date"
               required
               bind:value={form.day}
             />
-            {#if showtimes.length > 1}<span class="hint">{word('change.new.others')}</span>{/if}
+            {#if showtimes.length > 1}<span class="hint">{t('change.new.others')}</span>{/if}
           </label>
-          {#if showtimes.length === 1}{@render clock(word('change.clock'))}{/if}
+          {#if showtimes.length === 1}{@render clock(t('change.clock'))}{/if}
         {/if}
         {@render reason()}
       </div>
@@ -181,27 +180,27 @@
           <input
             type="checkbox"
             bind:checked={() => offersChoice, (isOn) => (form.refunds = isOn ? 'choice' : 'later')}
-          />{word('change.refund.choice')}
+          />{t('change.refund.choice')}
         </label>{/if}
     {:else if kind === 'cancelled'}
       <div class="fields">
         {@render reason()}
         <label class="field">
-          <span>{word('change.refund')}</span>
+          <span>{t('change.refund')}</span>
           <select bind:value={form.refunds}>
             {#each ['full', 'without_fees', 'choice', 'later'] as const as one (one)}<option value={one}>
-                {word(`change.refund.${one}`)}
+                {t(`change.refund.${one}`)}
               </option>{/each}
           </select>
         </label>
       </div>
     {:else}
-      <p>{word(`change.hint.${form.toDraft ? 'draft' : kind}`)}</p>
+      <p>{t(`change.hint.${form.toDraft ? 'draft' : kind}`)}</p>
       {#if kind === 'on_sale' || kind === 'reinstate'}
         <EventUnpayableWarning dates={showtimes.filter(costsMoney).map((one) => ({ ...one, state: 'on_sale' }))} />
       {/if}
       {#if kind === 'closed'}<label class="check">
-          <input type="checkbox" bind:checked={form.toDraft} />{word('change.draft')}
+          <input type="checkbox" bind:checked={form.toDraft} />{t('change.draft')}
         </label>{/if}
     {/if}
     {#if offersChoice}<CustomerChoiceFields bind:draft isPostponed={kind === 'postponed'} />{/if}

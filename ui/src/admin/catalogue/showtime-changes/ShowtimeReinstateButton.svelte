@@ -3,7 +3,7 @@
   import type { Schemas } from '$lib/api/client';
   import ShowtimeChangeDialog from './ShowtimeChangeDialog.svelte';
   import { type Form, newForm } from './change-form';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes';
 
   let { showtime, ondone }: { showtime: Schemas['Showtime']; ondone: () => unknown } = $props();
   let form: Form | undefined = $state();
@@ -16,7 +16,7 @@
 
 <p>
   <button class="button" type="button" onclick={() => (form = newForm('reinstate', [showtime]))}>
-    {word('change.do.reinstate')}
+    {t('change.do.reinstate')}
   </button>
 </p>
 {#if form}<ShowtimeChangeDialog bind:form selected={[showtime]} ondone={done} onclose={() => (form = undefined)} />{/if}

@@ -11,7 +11,7 @@
   import { repeat } from '$admin/kit/repeat.svelte';
   import { kindOf, pending } from './pending.svelte';
   import { when } from './preview-rows';
-  import { word } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes';
 
   type Change = Schemas['PendingChange'];
   let { address }: { address: string } = $props();
@@ -45,7 +45,7 @@
       return `${first.title}, ${when(first.starts_at, first.zone)}${to}`;
     }
     const titles = [...new Set(showtimes.map((one) => one.title))];
-    const count = word('change.count', { n: showtimes.length });
+    const count = t('change.count', { n: showtimes.length });
     return titles.length > TITLES_MAX ? count : `${list(titles)}, ${count}`;
   }
 
@@ -62,17 +62,17 @@
 </script>
 
 {#if pending.changes.length || undone || work.problem}
-  <section class="no-print" class:on-top={isOnTop} aria-label={word('undo.title')}>
+  <section class="no-print" class:on-top={isOnTop} aria-label={t('undo.title')}>
     {#if work.problem}
       <div class="result">
         <Refusal problem={work.problem} />
-        <button class="button" type="button" onclick={dismiss}>{word('change.close')}</button>
+        <button class="button" type="button" onclick={dismiss}>{t('change.close')}</button>
       </div>
     {:else if undone}
       <div class="undo">
-        <strong>{word('undo.done')}</strong>
-        <p role="status">{nameOf(undone)}<span>{word('undo.done.more')}</span></p>
-        <button class="button" type="button" onclick={dismiss}>{word('change.close')}</button>
+        <strong>{t('undo.done')}</strong>
+        <p role="status">{nameOf(undone)}<span>{t('undo.done.more')}</span></p>
+        <button class="button" type="button" onclick={dismiss}>{t('change.close')}</button>
       </div>
     {/if}
     {#each pending.changes as change (change.id)}
@@ -80,21 +80,21 @@
       {@const kind = change.showtimes[0] ? kindOf(change.showtimes[0]) : 'moved'}
       <div class="undo" data-pending={kind} style:--left="{(left / WAIT_MS) * 100}%">
         <strong role="timer">
-          {#if left}<Filled text={word(`undo.in.${kind}`)} time={minutes(left)} />{:else}{word(
+          {#if left}<Filled text={t(`undo.in.${kind}`)} time={minutes(left)} />{:else}{t(
               change.undoable ? 'undo.waiting' : 'undo.due',
             )}{/if}
         </strong>
         <p role="status">
-          {nameOf(change)}{change.by_name ? ` · ${word('undo.by', { name: change.by_name })}` : ''}
-          {#if left}<span>{word('undo.meanwhile')}</span>{/if}
+          {nameOf(change)}{change.by_name ? ` · ${t('undo.by', { name: change.by_name })}` : ''}
+          {#if left}<span>{t('undo.meanwhile')}</span>{/if}
         </p>
         {#if change.undoable}
           <div class="row">
             <button class="button quiet" type="button" disabled={work.busy} onclick={() => (completing = change)}>
-              {word('undo.now')}…
+              {t('undo.now')}…
             </button>
             <button class="button" type="button" disabled={work.busy} onclick={() => decide(change, 'undo')}>
-              {word('undo.do')}
+              {t('undo.do')}
             </button>
           </div>
         {/if}
@@ -104,15 +104,15 @@
 {/if}
 {#if completing}
   <Confirm
-    title={word('undo.now.sure')}
+    title={t('undo.now.sure')}
     titleId="complete-title"
-    does={word('undo.now')}
+    does={t('undo.now')}
     onyes={() => completing && decide(completing, 'complete')}
     onno={() => (completing = undefined)}
   >
     <p><strong>{nameOf(completing)}</strong></p>
-    <p>{word('undo.now.more')} {completing.refunds === 'later' ? '' : word('undo.now.refunds')}</p>
-    {#if completing.choice}<p>{word('change.choice.more')}</p>{/if}
+    <p>{t('undo.now.more')} {completing.refunds === 'later' ? '' : t('undo.now.refunds')}</p>
+    {#if completing.choice}<p>{t('change.choice.more')}</p>{/if}
   </Confirm>
 {/if}
 

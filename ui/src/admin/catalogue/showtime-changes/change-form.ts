@@ -1,7 +1,12 @@
 // What staff can ask of selected performances, and the patch that this means for each.
 import type { Schemas } from '$lib/api/client';
 import { type Limit, limitPatch, moved, type Patch, startAfter } from '$admin/catalogue/showtimes/patches';
-import { isComplete as isRowComplete, presalesOf, type Row as PresaleRow, rowsOf } from '$admin/catalogue/presales/presale-form';
+import {
+  isComplete as isRowComplete,
+  presalesOf,
+  type Row as PresaleRow,
+  rowsOf,
+} from '$admin/catalogue/presales/presale-form';
 import { atClock, daysBetween, later, minutesBetween, momentOf, wallOf } from '$admin/kit/time/wall';
 import type { Edit } from './preview-rows';
 

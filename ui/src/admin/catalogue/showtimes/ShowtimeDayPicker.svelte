@@ -2,10 +2,9 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { date } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import { weeksBegin, weeksOf } from '$lib/components/weeks';
   import { addDays } from '$admin/kit/time/wall';
-  import { word } from 'texts:admin-dates';
+  import { t } from 'texts:admin-dates';
 
   /** It opens at the first ticked day, or else at `from`. */
   let { days = $bindable(), from }: { days: string[]; from: string } = $props();
@@ -43,8 +42,8 @@
   }
 </script>
 
-<div class="months" role="group" aria-label={word('dates.calendar')} bind:this={root}>
-  <button class="button" type="button" aria-label={say('month.before')} onclick={() => turn(-1)}>←</button>
+<div class="months" role="group" aria-label={t('dates.calendar')} bind:this={root}>
+  <button class="button" type="button" aria-label={t('month.before')} onclick={() => turn(-1)}>←</button>
   <div class="both">
     {#each months as month (month)}
       <table>
@@ -82,7 +81,7 @@
       </table>
     {/each}
   </div>
-  <button class="button" type="button" aria-label={say('month.after')} onclick={() => turn(1)}>→</button>
+  <button class="button" type="button" aria-label={t('month.after')} onclick={() => turn(1)}>→</button>
 </div>
 
 <style>

@@ -4,7 +4,7 @@
   import ShowtimeDayPicker from './ShowtimeDayPicker.svelte';
   import { type Weekday, WEEKDAYS } from './schedule-rules';
   import type { Form } from './series';
-  import { word } from 'texts:admin-dates';
+  import { t } from 'texts:admin-dates';
 
   let { form = $bindable(), from }: { form: Form; from: string } = $props();
   const RULES_MAX = 24;
@@ -15,8 +15,8 @@
 </script>
 
 {#snippet weekdays(rule: { days: Weekday[] }, time = '')}
-  <div class="field" role="group" aria-label="{word('dates.days')} {time}">
-    <span>{word(rule.days.length ? 'dates.days' : 'dates.days.all')}</span>
+  <div class="field" role="group" aria-label="{t('dates.days')} {time}">
+    <span>{t(rule.days.length ? 'dates.days' : 'dates.days.all')}</span>
     <span class="either">
       {#each WEEKDAYS as day, nth (day)}
         {@const isOn = rule.days.includes(day)}
@@ -37,34 +37,34 @@
   <ShowtimeDayPicker bind:days={form.days} {from} />
 {:else}
   <div class="line">
-    <label class="field"><span>{word('dates.from')}</span> <input type="date" bind:value={form.day} /></label>
+    <label class="field"><span>{t('dates.from')}</span> <input type="date" bind:value={form.day} /></label>
     <label class="field">
-      <span>{word('dates.until')}</span> <input type="date" min={form.day} bind:value={form.until} />
+      <span>{t('dates.until')}</span> <input type="date" min={form.day} bind:value={form.until} />
     </label>
   </div>
 {/if}
 {#if form.how === 'slots'}
   <div class="line">
     <label class="field">
-      <span>{word('dates.slots.every')}</span>
+      <span>{t('dates.slots.every')}</span>
       <input type="number" min="5" max="720" required bind:value={form.slots.every} />
     </label>
     <label class="field">
-      <span>{word('dates.slots.first')}</span> <input type="time" required bind:value={form.slots.first} />
+      <span>{t('dates.slots.first')}</span> <input type="time" required bind:value={form.slots.first} />
     </label>
     <label class="field">
-      <span>{word('dates.slots.last')}</span> <input type="time" required bind:value={form.slots.last} />
+      <span>{t('dates.slots.last')}</span> <input type="time" required bind:value={form.slots.last} />
     </label>
     {@render weekdays(form.slots)}
   </div>
   {#if form.slots.last && form.slots.last < form.slots.first}
-    <p class="small dim" role="status">{word('dates.slots.overnight')}</p>
+    <p class="small dim" role="status">{t('dates.slots.overnight')}</p>
   {/if}
 {:else}
   {#each form.rules as rule, nth (nth)}
     <div class="line">
       <label class="field">
-        <span>{nth ? word('dates.at.nth', { nth: nth + 1 }) : word('dates.at')}</span>
+        <span>{nth ? t('dates.at.nth', { nth: nth + 1 }) : t('dates.at')}</span>
         <input type="time" bind:value={rule.time} />
       </label>
       {#if form.how === 'run'}{@render weekdays(rule, rule.time)}{/if}
@@ -72,10 +72,10 @@
   {/each}
   <div class="row">
     <button class="button" type="button" disabled={form.rules.length >= RULES_MAX} onclick={addTime}>
-      {word('dates.at.more')}
+      {t('dates.at.more')}
     </button>
     {#if form.rules.length > 1}
-      <button class="button quiet" type="button" onclick={() => form.rules.pop()}>{word('dates.at.less')}</button>
+      <button class="button quiet" type="button" onclick={() => form.rules.pop()}>{t('dates.at.less')}</button>
     {/if}
   </div>
 {/if}

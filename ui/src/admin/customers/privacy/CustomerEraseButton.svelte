@@ -8,7 +8,7 @@
   import { organization } from '$admin/shared/session/session.svelte';
   import ErasureScopeNotice from './ErasureScopeNotice.svelte';
   import OpenBalanceWarning from './OpenBalanceWarning.svelte';
-  import { tell } from 'texts:admin-privacy';
+  import { t } from 'texts:admin-privacy';
 
   let { customer, label, onerased }: { customer: Customer; label: string; onerased: () => void } = $props();
   const work = new Work();
@@ -28,18 +28,18 @@
 <button class="button stop" type="button" disabled={work.busy} onclick={() => erase(true)}>{label}</button>
 {#if found}
   <Confirm
-    title={tell('privacy.sure', { email: customerName(customer) })}
-    does={tell('privacy.do')}
+    title={t('privacy.sure', { email: customerName(customer) })}
+    does={t('privacy.do')}
     grave
     busy={work.busy}
     onyes={() => erase(false)}
     onno={() => (found = undefined)}
   >
     <OpenBalanceWarning {found} />
-    <p>{tell('privacy.erase.hint')}</p>
+    <p>{t('privacy.erase.hint')}</p>
     <ErasureScopeNotice {found} />
-    {#if found.tickets_to_come}<p>{tell('privacy.coming', { n: found.tickets_to_come })}</p>{/if}
-    <p>{tell('privacy.sure.more')}</p>
+    {#if found.tickets_to_come}<p>{t('privacy.coming', { n: found.tickets_to_come })}</p>{/if}
+    <p>{t('privacy.sure.more')}</p>
     {#if work.problem}<Refusal problem={work.problem} />{/if}
   </Confirm>
 {:else if work.problem}<Refusal problem={work.problem} />{/if}

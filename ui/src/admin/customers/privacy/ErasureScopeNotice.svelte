@@ -7,7 +7,7 @@
   import { readCustomer, startOf } from '$admin/shared/customers/customer';
   import { readRights } from '$admin/subscriptions/renewal/renewal';
   import { readSeasonTickets } from '$admin/shared/subscriptions/subscription';
-  import { tell } from 'texts:admin-privacy';
+  import { t } from 'texts:admin-privacy';
 
   let { found }: { found: Schemas['Erasure'] } = $props();
 
@@ -26,9 +26,9 @@
   }
 </script>
 
-{#if found.customer}<p>{tell('privacy.record')}</p>{/if}
-{#if found.emails.length > 1}<p><strong>{tell('privacy.addresses', { emails: list(found.emails) })}</strong></p>{/if}
-<p>{tell('privacy.reservations')}</p>
+{#if found.customer}<p>{t('privacy.record')}</p>{/if}
+{#if found.emails.length > 1}<p><strong>{t('privacy.addresses', { emails: list(found.emails) })}</strong></p>{/if}
+<p>{t('privacy.reservations')}</p>
 {#await profileOf(found) then profile}
   {@const reservations = profile?.next_visits.filter(({ reservation }) => reservation) ?? []}
   {#if reservations.length}
@@ -39,24 +39,24 @@
     </ul>
   {/if}
   {#each profile?.memberships ?? [] as { scheme, name } (scheme)}<p>
-      <strong>{tell('privacy.membership', { name })}</strong>
+      <strong>{t('privacy.membership', { name })}</strong>
     </p>{/each}
   {#if profile?.household_members?.length}
-    <p>{tell('privacy.household', { names: list(profile.household_members.map(({ name }) => name)) })}</p>
+    <p>{t('privacy.household', { names: list(profile.household_members.map(({ name }) => name)) })}</p>
   {/if}
 {/await}
 {#if found.customer}
   {#await subscribedSeats(found.customer) then seats}
     {#if seats.length}
-      <p><strong>{tell('privacy.subscription')}</strong></p>
+      <p><strong>{t('privacy.subscription')}</strong></p>
       <ul>
         {#each seats as seat, at (at)}<li><Exact text={seat} /></li>{/each}
       </ul>
     {/if}
   {:catch}
-    <p>{tell('privacy.subscription.any')}</p>
+    <p>{t('privacy.subscription.any')}</p>
   {/await}
 {/if}
 {#if found.credit?.length}<p>
-    <Filled text={tell('privacy.credit')} amount={list(found.credit.map((one) => money(one)))} />
+    <Filled text={t('privacy.credit')} amount={list(found.credit.map((one) => money(one)))} />
   </p>{/if}

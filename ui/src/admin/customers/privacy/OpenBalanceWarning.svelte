@@ -3,7 +3,7 @@
   import type { Schemas } from '$lib/api/client';
   import { list, money } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
-  import { tell } from 'texts:admin-privacy';
+  import { t } from 'texts:admin-privacy';
 
   let { found }: { found: Schemas['Erasure'] & { email?: string } } = $props();
   const open = $derived((['owed', 'unpaid'] as const).filter((kind) => found[kind].length));
@@ -12,16 +12,16 @@
 {#if open.length}
   <div class="note warn">
     {#each open as kind (kind)}<p>
-        <strong><Filled text={tell(`privacy.${kind}`)} amount={list(found[kind].map((one) => money(one)))} /></strong>
+        <strong><Filled text={t(`privacy.${kind}`)} amount={list(found[kind].map((one) => money(one)))} /></strong>
       </p>{/each}
     <p>
-      {tell('privacy.settle')}
+      {t('privacy.settle')}
       {#if found.email}<a
           href={found.emails.length > 1
             ? `/admin/customer/${found.customer}`
             : `/admin/orders?buyer=${encodeURIComponent(found.email)}`}
         >
-          {tell('privacy.see')}
+          {t('privacy.see')}
         </a>{/if}
     </p>
   </div>

@@ -4,26 +4,26 @@
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import CustomerEraseButton from './CustomerEraseButton.svelte';
-  import { tell } from 'texts:admin-privacy';
+  import { t } from 'texts:admin-privacy';
 
   let { email }: { email: string } = $props();
   const people = new Query(() => email, customersAt);
   let erased: string[] = $state([]);
 </script>
 
-<p role="alert">{tell('privacy.shared', { email })}</p>
+<p role="alert">{t('privacy.shared', { email })}</p>
 {#if people.problem}<Refusal problem={people.problem} retry={people.reload} />{/if}
 {#each people.value ?? [] as customer (customer.id)}
   {@const name = customerName(customer)}
   <div class="slip row" data-person>
     {#if erased.includes(customer.id)}
-      <span role="status">{tell('privacy.done', { email: name })}</span>
+      <span role="status">{t('privacy.done', { email: name })}</span>
     {:else}
       <span class="who">
         <a href="/admin/customer/{customer.id}">{name}</a><br />
         <span class="small dim">{contactLine(customer)}</span>
       </span>
-      <CustomerEraseButton {customer} label="{tell('privacy.do')}…" onerased={() => erased.push(customer.id)} />
+      <CustomerEraseButton {customer} label="{t('privacy.do')}…" onerased={() => erased.push(customer.id)} />
     {/if}
   </div>
 {/each}

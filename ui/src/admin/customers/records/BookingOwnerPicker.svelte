@@ -1,11 +1,10 @@
 <!-- A booking that was made while two customers were merged, and the choice of whose it is. -->
 <script lang="ts">
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { dateTime } from '$admin/kit/time/days';
   import { type Booking, type Names, SIDES } from './unmerge';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { booking, names, onmove }: { booking: Booking; names: Names; onmove: () => void } = $props();
   const { id, kind, booking_reference, title, starts_at, zone, total, owner } = $derived(booking);
@@ -15,10 +14,10 @@
 <fieldset data-booking={id}>
   <legend>
     <strong>
-      {word(kind === 'order' ? 'cus.history.order' : 'cus.unmerge.reservation')}
+      {t(kind === 'order' ? 'cus.history.order' : 'cus.unmerge.reservation')}
       <Exact text={booking_reference ?? ''} />
     </strong>
-    <span class="dim"><Exact text={[title || say('gift'), when, money(total)].filter(Boolean).join(' · ')} /></span>
+    <span class="dim"><Exact text={[title || t('gift'), when, money(total)].filter(Boolean).join(' · ')} /></span>
   </legend>
   <div class="row">
     {#each SIDES as side (side)}

@@ -5,7 +5,7 @@
   import { dateOnly } from '$admin/kit/time/days';
   import type { Answer, Channel } from '$admin/shared/customers/caller';
   import MarketingRefusalNotice from './MarketingRefusalNotice.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   type Props = {
     channel: Channel;
@@ -15,12 +15,12 @@
   };
   let { channel, earlier, answer, onanswer }: Props = $props();
   const id = $props.id();
-  const name = $derived(word(`cus.channel.${channel}`));
-  const wording = $derived(answer?.wording ?? word(`cus.ask.${channel}`));
+  const name = $derived(t(`cus.channel.${channel}`));
+  const wording = $derived(answer?.wording ?? t(`cus.ask.${channel}`));
   const choices = $derived([
-    [undefined, word(earlier ? 'cus.answer.keep' : 'cus.answer.none')],
-    [true, word('cus.state.granted')],
-    [false, word('cus.state.refused')],
+    [undefined, t(earlier ? 'cus.answer.keep' : 'cus.answer.none')],
+    [true, t('cus.state.granted')],
+    [false, t('cus.state.refused')],
   ] as const);
   let isChanging = $state(false);
   let question: HTMLElement | undefined = $state();
@@ -40,11 +40,11 @@
   {#if earlier}
     <div class="row">
       {name}
-      <span class="tag" class:ok={earlier.state === 'granted'}>{word(`cus.state.${earlier.state}`)}</span>
+      <span class="tag" class:ok={earlier.state === 'granted'}>{t(`cus.state.${earlier.state}`)}</span>
       <span class="small dim">{dateOnly(earlier.at)}</span>
       {#if !isChanging && !answer}
-        <button class="button quiet push" type="button" aria-label="{word('cus.change')}: {name}" onclick={change}>
-          {word('cus.change')}
+        <button class="button quiet push" type="button" aria-label="{t('cus.change')}: {name}" onclick={change}>
+          {t('cus.change')}
         </button>
       {/if}
     </div>

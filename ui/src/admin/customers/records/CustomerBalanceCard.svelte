@@ -3,16 +3,16 @@
   import { money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import { amounts, type Profile } from '$admin/shared/customers/customer';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { customer }: { customer: Profile } = $props();
   const { totals, credit } = $derived(customer);
 </script>
 
 <section class="slip">
-  <h2>{word('cus.filter.balance')}</h2>
+  <h2>{t('cus.filter.balance')}</h2>
   <dl class="pairs">
-    <dt>{word('cus.credit')}</dt>
+    <dt>{t('cus.credit')}</dt>
     <dd>
       <span class="strong" data-credit><Exact text={amounts(totals.credit) || '–'} /></span>
       {#each credit as { id, code, balance } (id)}
@@ -23,20 +23,20 @@
       {/each}
     </dd>
     {#if totals.credit_withheld.length}
-      <dt>{word('cus.credit.withheld')}</dt>
+      <dt>{t('cus.credit.withheld')}</dt>
       <dd>
         <span class="strong" data-withheld><Exact text={amounts(totals.credit_withheld)} /></span>
-        <div class="small dim">{word('cus.credit.withheld.more')}</div>
+        <div class="small dim">{t('cus.credit.withheld.more')}</div>
       </dd>
     {/if}
     {#each (['unpaid', 'owed'] as const).filter((kind) => totals[kind].length) as kind (kind)}
-      <dt>{word(`cus.segment.${kind}`)}</dt>
+      <dt>{t(`cus.segment.${kind}`)}</dt>
       <dd class="strong bad"><Exact text={amounts(totals[kind])} /></dd>
     {/each}
-    <dt>{word('cus.spent')}</dt>
+    <dt>{t('cus.spent')}</dt>
     <dd><Exact text={amounts(totals.spent) || '–'} /></dd>
     {#if totals.donated?.length}
-      <dt>{word('cus.donated')}</dt>
+      <dt>{t('cus.donated')}</dt>
       <dd data-donated><Exact text={amounts(totals.donated)} /></dd>
     {/if}
   </dl>

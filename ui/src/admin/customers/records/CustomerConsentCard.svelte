@@ -1,7 +1,6 @@
 <!-- A customer's answer about marketing for each channel, with its proof, and recording a new one. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
   import { CHANNELS } from '$domain/marketing/channels';
   import { Work } from '$lib/components/work.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
@@ -9,7 +8,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { pathOf, type Profile } from '$admin/shared/customers/customer';
   import MarketingRefusalNotice from './MarketingRefusalNotice.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { customer, onchange }: { customer: Profile; onchange: () => Promise<void> } = $props();
   const work = new Work();
@@ -18,7 +17,7 @@
   let wording = $state('');
 
   function ask(channel: Schemas['MarketingChannel']): void {
-    [asked, granted, wording, work.problem] = [channel, undefined, word(`cus.ask.${channel}`), undefined];
+    [asked, granted, wording, work.problem] = [channel, undefined, t(`cus.ask.${channel}`), undefined];
   }
   const save = () =>
     work.do(async () => {
@@ -31,30 +30,25 @@
 </script>
 
 <section class="slip">
-  <h2>{word('cus.consent')}</h2>
+  <h2>{t('cus.consent')}</h2>
   {#each CHANNELS as channel (channel)}
     {@const consent = customer.consents.find((one) => one.channel === channel)}
-    {@const name = word(`cus.channel.${channel}`)}
+    {@const name = t(`cus.channel.${channel}`)}
     <div data-consent={channel}>
       <div class="row">
         {name}
         <span class="tag push" class:ok={consent?.state === 'granted'}>
-          {word(`cus.state.${consent?.state ?? 'none'}`)}
+          {t(`cus.state.${consent?.state ?? 'none'}`)}
         </span>
-        <button
-          class="button quiet"
-          type="button"
-          aria-label="{word('cus.change')}: {name}"
-          onclick={() => ask(channel)}
-        >
-          {word('cus.change')}
+        <button class="button quiet" type="button" aria-label="{t('cus.change')}: {name}" onclick={() => ask(channel)}>
+          {t('cus.change')}
         </button>
       </div>
       {#if consent?.refused_by}
         <MarketingRefusalNotice {consent} />
       {:else if consent}
         <div class="small dim">
-          {word(`cus.source.${consent.source}`)}, {dateTime(consent.at)}
+          {t(`cus.source.${consent.source}`)}, {dateTime(consent.at)}
           {#if consent.wording}<br /><q>{consent.wording}</q>{/if}
         </div>
       {/if}
@@ -63,19 +57,19 @@
 </section>
 {#if asked}
   <Confirm
-    title="{word('cus.consent')}: {word(`cus.channel.${asked}`)}"
-    does={say('save')}
+    title="{t('cus.consent')}: {t(`cus.channel.${asked}`)}"
+    does={t('save')}
     busy={work.busy}
     onyes={save}
     onno={() => (asked = undefined)}
   >
     <label class="field">
-      <span>{word('cus.wording')}</span><textarea rows="2" required={granted} maxlength="1000" bind:value={wording}
+      <span>{t('cus.wording')}</span><textarea rows="2" required={granted} maxlength="1000" bind:value={wording}
       ></textarea>
     </label>
     {#each [true, false] as value (value)}
       <label class="check">
-        <input type="radio" name="granted" required {value} bind:group={granted} />{word(
+        <input type="radio" name="granted" required {value} bind:group={granted} />{t(
           value ? 'cus.said.yes' : 'cus.said.no',
         )}
       </label>

@@ -5,7 +5,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { type Customer, type Details, pairOf, pathOf, type Profile } from '$admin/shared/customers/customer';
   import CustomerMergeDialog from './CustomerMergeDialog.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { customer, other, ondone }: { customer: Customer; other: Customer; ondone: (kept?: Profile) => unknown } =
     $props();
@@ -27,11 +27,11 @@
 </script>
 
 <div class="row push">
-  <button class="button" type="button" disabled={work.busy} onclick={dismiss}>{word('cus.not_same')}</button>
+  <button class="button" type="button" disabled={work.busy} onclick={dismiss}>{t('cus.not_same')}</button>
   <button class="button" type="button" disabled={work.busy} onclick={joinHousehold}>
-    {word('cus.same_household')}
+    {t('cus.same_household')}
   </button>
-  <button class="button" type="button" onclick={() => (isMerging = true)}>{word('cus.merge.review')}</button>
+  <button class="button" type="button" onclick={() => (isMerging = true)}>{t('cus.merge.review')}</button>
 </div>
 {#if work.problem}<Refusal problem={work.problem} />{/if}
 {#if isMerging}<CustomerMergeDialog pair={[customer, other]} {ondone} onno={() => (isMerging = false)} />{/if}

@@ -5,10 +5,9 @@
   import { Work } from '$lib/components/work.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { tell } from 'texts:admin';
   import { contactLine, customerName, type Profile } from '$admin/shared/customers/customer';
   import CustomerDuplicateButtons from './CustomerDuplicateButtons.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin+admin-customers';
 
   let { id: _ }: { id: string } = $props();
   const work = new Work();
@@ -23,12 +22,12 @@
 </script>
 
 <Head
-  title={word('cus.duplicates')}
-  sub={word('cus.duplicates.lead')}
-  back={{ href: '/admin/customers', name: tell('nav.customers') }}
+  title={t('cus.duplicates')}
+  sub={t('cus.duplicates.lead')}
+  back={{ href: '/admin/customers', name: t('nav.customers') }}
 />
 {#if merged}<p class="note good" role="status">
-    {word('cus.merged')} <a href="/admin/customer/{merged.id}">{customerName(merged)}</a>
+    {t('cus.merged')} <a href="/admin/customer/{merged.id}">{customerName(merged)}</a>
   </p>{/if}
 {#if work.problem}<Refusal problem={work.problem} retry={() => load()} />
 {:else if found}
@@ -36,7 +35,7 @@
     {#each found.pairs as { customer, other, reason } (customer.id + other.id)}
       <section class="card">
         <header>
-          <h2>{word(`cus.reason.${reason}`)}</h2>
+          <h2>{t(`cus.reason.${reason}`)}</h2>
           <CustomerDuplicateButtons {customer} {other} ondone={load} />
         </header>
         <div class="in cols even">
@@ -44,13 +43,13 @@
             <div>
               <a class="strong" href="/admin/customer/{one.id}">{customerName(one)}</a>
               <div>{contactLine(one)}</div>
-              <div class="dim">{tell('nav.orders')}: {one.totals.orders}</div>
+              <div class="dim">{t('nav.orders')}: {one.totals.orders}</div>
             </div>
           {/each}
         </div>
       </section>
-    {:else}<div class="card empty"><h2>{word('cus.duplicates.none')}</h2></div>{/each}
-    {#if found.more}<p class="dim">{word('cus.duplicates.more')}</p>{/if}
+    {:else}<div class="card empty"><h2>{t('cus.duplicates.none')}</h2></div>{/each}
+    {#if found.more}<p class="dim">{t('cus.duplicates.more')}</p>{/if}
   </div>
 {:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
 

@@ -2,7 +2,6 @@
 <script lang="ts">
   import { client, given } from '$lib/api/client';
   import { every } from '$lib/api/every';
-  import { say } from '$lib/i18n/words.svelte';
   import { CHANNELS } from '$domain/marketing/channels';
   import { Work } from '$lib/components/work.svelte';
   import { readFunds } from '$admin/catalogue/extras/read-extras';
@@ -10,7 +9,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization } from '$admin/shared/session/session.svelte';
   import { type FilterName, FILTERS, type Filters } from '$admin/shared/customers/filters';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { filters, onchange }: { filters: Filters; onchange: (change: Filters) => void } = $props();
   type Choice = [value: string, label: string];
@@ -35,20 +34,20 @@
   });
 
   const yesOrNo: Choice[] = $derived([
-    ['true', say('yes')],
-    ['false', say('no')],
+    ['true', t('yes')],
+    ['false', t('no')],
   ]);
   /** The other filters are numbers. */
   const choices: Partial<Record<FilterName, Choice[]>> = $derived({
     tag: tags,
     scheme: schemes,
     fund: funds,
-    consent: CHANNELS.map((one) => [one, word(`cus.channel.${one}`)]),
+    consent: CHANNELS.map((one) => [one, t(`cus.channel.${one}`)]),
     bought: events,
     came: events,
     access_needs: yesOrNo,
     institution: yesOrNo,
-    balance: (['unpaid', 'owed', 'credit'] as const).map((one) => [one, word(`cus.segment.${one}`)]),
+    balance: (['unpaid', 'owed', 'credit'] as const).map((one) => [one, t(`cus.segment.${one}`)]),
   });
   const needs: Partial<Record<FilterName, Choice[]>> = $derived({
     scheme: schemes,
@@ -65,10 +64,10 @@
 <div class="in fields">
   {#each shown as name (name)}
     <label class="field">
-      <span>{word(`cus.filter.${name}`)}</span>
+      <span>{t(`cus.filter.${name}`)}</span>
       {#if choices[name]}
         <select {name} value={filters[name] ?? ''} onchange={change}>
-          <option value="">{word('cus.any')}</option>
+          <option value="">{t('cus.any')}</option>
           {#each choices[name] as [value, label] (value)}<option {value}>{label}</option>{/each}
         </select>
       {:else}

@@ -3,7 +3,6 @@
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { signedIn } from '$admin/kit/money/format';
   import { dateOnly } from '$admin/kit/time/days';
@@ -13,7 +12,7 @@
   import { type Profile } from '$admin/shared/customers/customer';
   import { type Entry, historyOf } from './history';
   import CustomerUnmergeDialog from './CustomerUnmergeDialog.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { customer, onchange }: { customer: Profile; onchange: () => Promise<void> } = $props();
   const orders = new Paged<Schemas['Order']>();
@@ -34,7 +33,7 @@
 </script>
 
 <section class="card" data-history>
-  <header><h2>{word('cus.history')}</h2></header>
+  <header><h2>{t('cus.history')}</h2></header>
   {#if orders.problem}<Refusal problem={orders.problem} retry={() => orders.load()} />{/if}
   <ol class="plain todo">
     {#each entries as { at, text, more, link, amount, order, record }, nth (nth)}
@@ -48,13 +47,13 @@
         {#if order}<span><State {order} /> <Exact text={money(order.total)} /></span>{/if}
         {#if amount}<span class="num"><Exact text={signedIn(amount.currency)(amount.amount)} /></span>{/if}
         {#if record?.merged_into === customer.id}
-          <button class="button" type="button" onclick={() => (separating = record)}>{word('cus.unmerge')}</button>
+          <button class="button" type="button" onclick={() => (separating = record)}>{t('cus.unmerge')}</button>
         {/if}
       </li>
-    {:else}{#if orders.items}<li class="dim">{word('cus.history.none')}</li>{/if}{/each}
+    {:else}{#if orders.items}<li class="dim">{t('cus.history.none')}</li>{/if}{/each}
   </ol>
   {#if orders.next}<footer>
-      <button class="button" type="button" onclick={() => orders.more()}>{say('more')}</button>
+      <button class="button" type="button" onclick={() => orders.more()}>{t('more')}</button>
     </footer>{/if}
 </section>
 {#if separating}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given } from '$lib/api/client';
-  import { language, say } from '$lib/i18n/words.svelte';
+  import { language } from '$lib/i18n/words.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { go, here } from '$lib/navigation/router.svelte';
   import { saveConfirmed } from '$admin/shared/session/confirmed-download';
@@ -11,14 +11,13 @@
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
-  import { tell } from 'texts:admin';
   import type { Customer } from '$admin/shared/customers/customer';
   import CustomerEditDialog from '$admin/shared/customers/CustomerEditDialog.svelte';
   import CustomerFilterFields from './CustomerFilterFields.svelte';
   import { FILTERS, type Filters, filtersOf, listAddress, queryOf } from '$admin/shared/customers/filters';
   import CustomerSegmentList from './CustomerSegmentList.svelte';
   import CustomerTable from './CustomerTable.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin+admin-customers';
 
   let { id: _ }: { id: string } = $props();
   const PAUSE_MS = 150;
@@ -63,7 +62,7 @@
   }
 </script>
 
-<Head title={tell('nav.customers')}>
+<Head title={t('nav.customers')}>
   {#if may('manage')}
     {#each ['xlsx', 'csv'] as const as format (format)}
       <button
@@ -72,13 +71,13 @@
         disabled={saving.busy || !list.items?.length}
         onclick={() => exportAs(format)}
       >
-        {word(`cus.export.${format}`)}
+        {t(`cus.export.${format}`)}
       </button>
     {/each}
-    <a class="button" href="/admin/customers/import">{word('cus.import')}</a>{/if}
-  <button class="button main" type="button" onclick={() => (isAdding = true)}>{word('cus.add')}</button>
+    <a class="button" href="/admin/customers/import">{t('cus.import')}</a>{/if}
+  <button class="button main" type="button" onclick={() => (isAdding = true)}>{t('cus.add')}</button>
 </Head>
-{#if isLinking}<p class="note" role="status">{word('cus.linking')}</p>{/if}
+{#if isLinking}<p class="note" role="status">{t('cus.linking')}</p>{/if}
 {#if saving.problem}<Refusal problem={saving.problem} />{/if}
 <div class="people">
   <CustomerSegmentList {query} />
@@ -89,16 +88,16 @@
         type="search"
         autocomplete="off"
         maxlength="200"
-        aria-label={word('cus.search')}
-        placeholder={word('cus.search')}
+        aria-label={t('cus.search')}
+        placeholder={t('cus.search')}
         bind:value={typed}
         oninput={findSoon}
       />
       <button class="button" type="button" aria-expanded={showsFilters} onclick={() => (showsFilters = !showsFilters)}>
-        {word('cus.filters')}
+        {t('cus.filters')}
         {#if active}<span class="tag on">{active}</span>{/if}
       </button>
-      <span class="dim count" role="status">{count === undefined ? '' : word('cus.count', { n: count })}</span>
+      <span class="dim count" role="status">{count === undefined ? '' : t('cus.count', { n: count })}</span>
     </div>
     {#if showsFilters}<CustomerFilterFields {filters} onchange={find} />{/if}
     {#if list.problem}
@@ -108,21 +107,24 @@
     {:else if list.items.length}
       <CustomerTable customers={list.items} showsLastDays={!!(filters.lapsing_days || filters.scheme)} />
       {#if list.next}<footer>
-          <button class="button" type="button" onclick={() => list.more()}>{say('more')}</button>
+          <button class="button" type="button" onclick={() => list.more()}>{t('more')}</button>
         </footer>{/if}
     {:else}
       <div class="empty">
-        <h2>{word(query ? 'cus.no_match' : 'cus.empty')}</h2>
+        <h2>{t(query ? 'cus.no_match' : 'cus.empty')}</h2>
         {#if active}
-          <a class="button" href={listAddress({ q: typed })}>{word('cus.filters.clear')}</a>
+          <a class="button" href={listAddress({ q: typed })}>{t('cus.filters.clear')}</a>
         {:else}
-          <p>{word(query ? 'cus.no_match.more' : 'cus.empty.more')}</p>
+          <p>{t(query ? 'cus.no_match.more' : 'cus.empty.more')}</p>
         {/if}
       </div>
     {/if}
   </div>
 </div>
-{#if isAdding}<CustomerEditDialog onsaved={({ id }) => go(`/admin/customer/${id}`)} onno={() => (isAdding = false)} />{/if}
+{#if isAdding}<CustomerEditDialog
+    onsaved={({ id }) => go(`/admin/customer/${id}`)}
+    onno={() => (isAdding = false)}
+  />{/if}
 
 <style>
   .people {

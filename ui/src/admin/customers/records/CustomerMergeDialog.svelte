@@ -8,10 +8,16 @@
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { tell } from 'texts:admin';
-  import { amounts, contactLine, type Customer, customerName, pairOf, type Profile } from '$admin/shared/customers/customer';
+  import {
+    amounts,
+    contactLine,
+    type Customer,
+    customerName,
+    pairOf,
+    type Profile,
+  } from '$admin/shared/customers/customer';
   import { formOf } from '$admin/shared/customers/customer-form';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin+admin-customers';
 
   type Props = { pair: [Customer, Customer]; ondone: (kept: Profile) => unknown; onno: () => void };
   let { pair, ondone, onno }: Props = $props();
@@ -55,15 +61,15 @@
 </script>
 
 <ActionDialog
-  title={word('cus.merge.keep')}
-  does={word('cus.merge.do', { name: customerName(keptId === first.id ? first : second) })}
+  title={t('cus.merge.keep')}
+  does={t('cus.merge.do', { name: customerName(keptId === first.id ? first : second) })}
   ready={!!preview}
   {request}
   run={merge}
   {onno}
 >
   {#if first.household && first.household === second.household}<p class="note warn">
-      {word('cus.merge.household')}
+      {t('cus.merge.household')}
     </p>{/if}
   {#each [first, second] as one (one.id)}
     <label class="check">
@@ -73,28 +79,28 @@
   {/each}
   {#if preview}
     {@const after = formOf(preview.details)}
-    <h3>{word('cus.merge.after')}</h3>
+    <h3>{t('cus.merge.after')}</h3>
     <dl class="pairs">
-      {#each FIELDS.filter((field) => after[field]) as field (field)}<dt>{word(`cus.field.${field}`)}</dt>
+      {#each FIELDS.filter((field) => after[field]) as field (field)}<dt>{t(`cus.field.${field}`)}</dt>
         <dd>{after[field]}</dd>{/each}
-      <dt>{tell('nav.orders')}</dt>
+      <dt>{t('nav.orders')}</dt>
       <dd>{first.totals.orders + second.totals.orders}</dd>
-      {#if sums.length}<dt>{word('cus.credit')}</dt>
+      {#if sums.length}<dt>{t('cus.credit')}</dt>
         <dd><Exact text={amounts(sums)} /></dd>{/if}
       {#each preview.moved_memberships as { id, scheme_name, valid_from, valid_until } (id)}
-        <dt>{word('cus.merge.moved')}</dt>
+        <dt>{t('cus.merge.moved')}</dt>
         <dd data-moved>
           {scheme_name}: <Exact text="{calendarDay(valid_from ?? '')} – {calendarDay(valid_until ?? '')}" />
         </dd>
       {/each}
       {#each preview.consents as { channel, state } (channel)}
-        <dt>{word('cus.marketing')}</dt>
-        <dd>{word(`cus.channel.${channel}`)}: {word(`cus.state.${state}`)}</dd>
+        <dt>{t('cus.marketing')}</dt>
+        <dd>{t(`cus.channel.${channel}`)}: {t(`cus.state.${state}`)}</dd>
       {/each}
     </dl>
   {/if}
-  {#if stopsMarketing}<p class="note warn">{word('cus.merge.refusal')}</p>{/if}
-  <p class="dim">{word('cus.merge.more')}</p>
+  {#if stopsMarketing}<p class="note warn">{t('cus.merge.refusal')}</p>{/if}
+  <p class="dim">{t('cus.merge.more')}</p>
   {#if merged.problem}<Refusal problem={merged.problem} retry={merged.reload} />{/if}
 </ActionDialog>
 

@@ -11,14 +11,20 @@
   import CustomerSeatRightList from '$admin/subscriptions/renewal/CustomerSeatRightList.svelte';
   import { may } from '$admin/shared/session/session.svelte';
   import SeasonTicketList from '$admin/subscriptions/packages/SeasonTicketList.svelte';
-  import { tell } from 'texts:admin';
   import AccessNeedsNotice from '$admin/shared/customers/AccessNeedsNotice.svelte';
   import CustomerBalanceCard from './CustomerBalanceCard.svelte';
   import MembershipBadges from '$admin/shared/customers/MembershipBadges.svelte';
   import type { Bookings } from '$admin/shared/customers/bookings';
   import CustomerChooseDialog from '$admin/shared/customers/CustomerChooseDialog.svelte';
   import CustomerConsentCard from './CustomerConsentCard.svelte';
-  import { contactLine, type Customer, customerName, numberText, pathOf, type Profile } from '$admin/shared/customers/customer';
+  import {
+    contactLine,
+    type Customer,
+    customerName,
+    numberText,
+    pathOf,
+    type Profile,
+  } from '$admin/shared/customers/customer';
   import CustomerDuplicateButtons from './CustomerDuplicateButtons.svelte';
   import CustomerEditDialog from '$admin/shared/customers/CustomerEditDialog.svelte';
   import CustomerHistoryCard from './CustomerHistoryCard.svelte';
@@ -26,12 +32,12 @@
   import CustomerMergeDialog from './CustomerMergeDialog.svelte';
   import PersonalDataCard from './PersonalDataCard.svelte';
   import CustomerVisitsCard from './CustomerVisitsCard.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin+admin-customers';
 
   let { id }: { id: string } = $props();
   const DUPLICATES_SHOWN = 2;
   const work = new Work();
-  const back = { href: '/admin/customers', name: tell('nav.customers') };
+  const back = { href: '/admin/customers', name: t('nav.customers') };
   let customer: Profile | undefined = $state.raw();
   let etag: string | undefined = $state();
   let pairs: Schemas['Duplicate'][] = $state.raw([]);
@@ -68,11 +74,11 @@
 </script>
 
 {#if isErased || work.problem?.status === 404}
-  <Head title={word('cus.customer')} {back} />
-  <p class="note" role="status">{word(isErased ? 'cus.erased' : 'cus.unknown')}</p>
+  <Head title={t('cus.customer')} {back} />
+  <p class="note" role="status">{t(isErased ? 'cus.erased' : 'cus.unknown')}</p>
 {:else if customer}
   {@const { totals, memberships, tags, emails, phone, postal_address, notes } = customer}
-  {@const facts = [numberText(customer), word('cus.visits.n', { n: totals.visits })]}
+  {@const facts = [numberText(customer), t('cus.visits.n', { n: totals.visits })]}
   <Head title={customerName(customer)} {back}>
     {#snippet sub()}
       <span class="row">
@@ -81,29 +87,29 @@
         {facts.filter(Boolean).join(' · ')}
       </span>
     {/snippet}
-    <button class="button" type="button" onclick={() => (asks = 'edit')}>{word('cus.edit')}</button>
-    <button class="button" type="button" onclick={() => (asks = 'merge')}>{word('cus.merge')}</button>
-    <a class="button main" href="/admin/desk?customer={customer.id}">{word('cus.sell')}</a>
+    <button class="button" type="button" onclick={() => (asks = 'edit')}>{t('cus.edit')}</button>
+    <button class="button" type="button" onclick={() => (asks = 'merge')}>{t('cus.merge')}</button>
+    <a class="button main" href="/admin/desk?customer={customer.id}">{t('cus.sell')}</a>
   </Head>
   {#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
   <div role="status" class:vh={!bookings?.count}>
     {#if bookings?.count}
       <p class="note" class:warn={!bookings.areUpdated}>
-        {word('cus.saved')}
-        {word(bookings.areUpdated ? 'cus.bookings.updated' : 'cus.bookings.kept', { n: bookings.count })}
+        {t('cus.saved')}
+        {t(bookings.areUpdated ? 'cus.bookings.updated' : 'cus.bookings.kept', { n: bookings.count })}
       </p>
     {/if}
   </div>
   <div class="record">
     <div class="stack">
       <AccessNeedsNotice {customer} />
-      {#if isLinking}<p class="note">{word('cus.linking')}</p>{/if}
+      {#if isLinking}<p class="note">{t('cus.linking')}</p>{/if}
       {#each pairs.slice(0, DUPLICATES_SHOWN) as pair (pair.customer.id + pair.other.id)}
         {@const twin = pair.other.id === customer.id ? pair.customer : pair.other}
         <div class="note row">
           <span>
-            <strong>{word('cus.duplicate', { name: customerName(twin) })}</strong>
-            {word(`cus.reason.${pair.reason}`)}
+            <strong>{t('cus.duplicate', { name: customerName(twin) })}</strong>
+            {t(`cus.reason.${pair.reason}`)}
             <a class="twin" href="/admin/customer/{twin.id}">{contactLine(twin) || customerName(twin)}</a>
           </span>
           <CustomerDuplicateButtons {customer} other={twin} ondone={load} />
@@ -121,14 +127,14 @@
     </div>
     <div class="stack details">
       <section class="slip">
-        <h2>{word('cus.contact')}</h2>
+        <h2>{t('cus.contact')}</h2>
         <dl class="pairs">
           {#if customer.salutation}
-            <dt>{word('cus.field.salutation')}</dt>
+            <dt>{t('cus.field.salutation')}</dt>
             <dd>{customer.salutation}</dd>
           {/if}
           {#each [['phone', phone], ['emails', emails.join('\n')], ['postal_address', postal_address], ['notes', notes]] as const as [field, text] (field)}
-            <dt>{word(`cus.field.${field}`)}</dt>
+            <dt>{t(`cus.field.${field}`)}</dt>
             <dd>{text || '–'}</dd>
           {/each}
         </dl>
@@ -149,15 +155,15 @@
     <CustomerMergeDialog pair={[customer, other]} ondone={changed} onno={close} />
   {:else if asks === 'merge'}
     <CustomerChooseDialog
-      title={word('cus.merge.with')}
-      does={word('cus.merge.review')}
+      title={t('cus.merge.with')}
+      does={t('cus.merge.review')}
       except={customer.id}
       onchosen={(chosen) => (other = chosen)}
       onno={close}
     />
   {/if}
 {:else if work.problem}
-  <Head title={word('cus.customer')} {back} />
+  <Head title={t('cus.customer')} {back} />
   <Refusal problem={work.problem} retry={load} />
 {:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
 

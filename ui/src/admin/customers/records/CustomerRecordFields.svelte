@@ -1,10 +1,18 @@
 <!-- Says what a sale or reservation adds to the customer's record, and asks for consent to marketing. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { additionsTo, type Answer, type Caller, type Channel, channelsOf, getsRecord, typedContact } from '$admin/shared/customers/caller';
+  import {
+    additionsTo,
+    type Answer,
+    type Caller,
+    type Channel,
+    channelsOf,
+    getsRecord,
+    typedContact,
+  } from '$admin/shared/customers/caller';
   import ConsentQuestion from './ConsentQuestion.svelte';
   import { type Profile, readCustomer } from '$admin/shared/customers/customer';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { caller, onanswers }: { caller: Caller; onanswers: (answers: Answer[]) => void } = $props();
   const id = $derived(caller.customer);
@@ -26,15 +34,14 @@
   }
 
   function hintsFor(record: Profile | undefined): string[] {
-    if (!record)
-      return caller.phone && !caller.name.trim() && !getsRecord(caller) ? [word('cus.record.needs_name')] : [];
+    if (!record) return caller.phone && !caller.name.trim() && !getsRecord(caller) ? [t('cus.record.needs_name')] : [];
     const [{ phone, emails }, additions] = [record, additionsTo(record, caller)];
     const hints = [];
-    if (additions.phone) hints.push(word('cus.record.adds_phone'));
-    else if (typed.phone && typed.phone !== phone) hints.push(word('cus.record.keeps_phone', { phone }));
-    if (additions.emails) hints.push(word('cus.record.adds_email'));
+    if (additions.phone) hints.push(t('cus.record.adds_phone'));
+    else if (typed.phone && typed.phone !== phone) hints.push(t('cus.record.keeps_phone', { phone }));
+    if (additions.emails) hints.push(t('cus.record.adds_email'));
     else if (typed.email && !emails.some((one) => one.toLowerCase() === typed.email.toLowerCase())) {
-      hints.push(word('cus.record.keeps_email', { email: emails[0] ?? '' }));
+      hints.push(t('cus.record.keeps_email', { email: emails[0] ?? '' }));
     }
     return hints;
   }
@@ -50,7 +57,7 @@
   {#each hintsFor(record) as hint (hint)}<p class="small dim">{hint}</p>{/each}
   {#if channels.length}
     <fieldset bind:this={questions} data-questions>
-      <legend>{word('cus.consent')}</legend>
+      <legend>{t('cus.consent')}</legend>
       <div class="stack">
         {#each channels as channel (`${id} ${channel}`)}
           <ConsentQuestion
@@ -64,7 +71,7 @@
     </fieldset>
   {/if}
 {:catch}
-  <p class="small dim">{word('cus.record.unread')}</p>
+  <p class="small dim">{t('cus.record.unread')}</p>
 {/await}
 
 <style>

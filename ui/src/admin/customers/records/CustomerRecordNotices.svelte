@@ -2,11 +2,9 @@
 <script lang="ts">
   import { list } from '$lib/i18n/format';
   import { toldStaff } from '$lib/api/problem';
-  import { say } from '$lib/i18n/words.svelte';
-  import { tell } from 'texts:admin';
   import type { Channel } from '$admin/shared/customers/caller';
   import { type RecordUpdate, recordUpdates } from './record-updates.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin+admin-customers';
 
   /** `onback` is called when a notice has gone, and the focus with it. */
   let { onback }: { onback?: () => void } = $props();
@@ -15,7 +13,7 @@
     await update.save();
     if (!update.hasFailed) onback?.();
   }
-  const namesOf = (channels: Channel[]) => list(channels.map((one) => word(`cus.channel.${one}`)));
+  const namesOf = (channels: Channel[]) => list(channels.map((one) => t(`cus.channel.${one}`)));
   const reveal = (notice: HTMLElement) => notice.scrollIntoView({ block: 'nearest' });
   function dismiss(update: RecordUpdate): void {
     update.dismiss();
@@ -34,22 +32,22 @@
     <div class="note warn row" role="alert" data-record-notice use:reveal>
       <div class="what">
         {#if hasFailed}
-          <p>{word(caller.answers.length ? 'cus.record.failed' : 'cus.record.failed.details', { name })}</p>
+          <p>{t(caller.answers.length ? 'cus.record.failed' : 'cus.record.failed.details', { name })}</p>
           {#if work.problem}<p class="small">{toldStaff(work.problem)}</p>{/if}
         {/if}
         {#if keptRefusals.length}
-          <p>{word('cus.record.refused', { name, channels: namesOf(keptRefusals) })}</p>
+          <p>{t('cus.record.refused', { name, channels: namesOf(keptRefusals) })}</p>
         {/if}
-        {#if overruled.length}<p>{word('cus.record.overruled', { name, channels: namesOf(overruled) })}</p>{/if}
-        {#if isEmailTaken}<p>{word('cus.record.email_taken', { name, email: caller.email })}</p>{/if}
+        {#if overruled.length}<p>{t('cus.record.overruled', { name, channels: namesOf(overruled) })}</p>{/if}
+        {#if isEmailTaken}<p>{t('cus.record.email_taken', { name, email: caller.email })}</p>{/if}
       </div>
       {#if hasFailed && customer}
         <button class="button" type="button" aria-disabled={work.busy} onclick={() => retry(update)}>
-          {say('retry')}
+          {t('retry')}
         </button>
       {/if}
-      {#if customer}<a href="/admin/customer/{customer}">{word('cus.history.open')}</a>{/if}
-      <button class="button quiet" type="button" onclick={() => dismiss(update)}>{tell('download.dismiss')}</button>
+      {#if customer}<a href="/admin/customer/{customer}">{t('cus.history.open')}</a>{/if}
+      <button class="button quiet" type="button" onclick={() => dismiss(update)}>{t('download.dismiss')}</button>
     </div>
   {/if}
 {/each}

@@ -1,7 +1,6 @@
 <!-- Links to the duplicates and to the built-in and saved segments. Managers save and delete segments here. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
   import { Work } from '$lib/components/work.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
   import { readSchemes } from '$admin/shared/subscriptions/read-memberships';
@@ -9,7 +8,7 @@
   import { may } from '$admin/shared/session/session.svelte';
   import { LAPSING_DAYS, listAddress, queryOf, SEGMENTS } from '$admin/shared/customers/filters';
   import { changeSettings, readSettings } from './marketing-settings';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { query }: { query: string } = $props();
   const work = new Work();
@@ -35,51 +34,51 @@
 {/snippet}
 {#snippet refusal()}{#if work.problem}<Refusal problem={work.problem} />{/if}{/snippet}
 
-<nav aria-label={word('cus.segments')}>
-  {#each SEGMENTS as [key, filter] (key)}{@render link(word(`cus.segment.${key}`), filter)}{/each}
+<nav aria-label={t('cus.segments')}>
+  {#each SEGMENTS as [key, filter] (key)}{@render link(t(`cus.segment.${key}`), filter)}{/each}
   {#await readSchemes().catch(() => []) then schemes}
     {#if schemes.length}{@render link(
-        word('cus.segment.lapsing', { days: LAPSING_DAYS }),
+        t('cus.segment.lapsing', { days: LAPSING_DAYS }),
         `lapsing_days=${LAPSING_DAYS}`,
       )}{/if}
   {/await}
   {#each saved as [label, filter] (label)}{@render link(label, filter ?? '')}{/each}
   <a href="/admin/customers/duplicates">
-    {word('cus.duplicates')}
+    {t('cus.duplicates')}
     {#if duplicates?.pairs.length}<span class="tag warn">
         {duplicates.pairs.length}{duplicates.more ? '+' : ''}
       </span>{/if}
   </a>
   {#if may('manage') && (current || query)}
     <button class="button" type="button" onclick={() => (asks = current ? 'delete' : 'save')}>
-      {word(current ? 'cus.segments.delete' : 'cus.segments.save')}
+      {t(current ? 'cus.segments.delete' : 'cus.segments.save')}
     </button>
   {/if}
   {#if !asks}{@render refusal()}{/if}
 </nav>
 {#if asks === 'save'}
   <Confirm
-    title={word('cus.segments.save')}
-    does={say('save')}
+    title={t('cus.segments.save')}
+    does={t('save')}
     busy={work.busy}
     onyes={() => set(name.trim(), query)}
     onno={() => (asks = undefined)}
   >
-    <label class="field"><span>{say('form.name')}</span><input required maxlength="64" bind:value={name} /></label>
+    <label class="field"><span>{t('form.name')}</span><input required maxlength="64" bind:value={name} /></label>
     <p class="dim">
-      {word(saved.some(([label]) => label === name.trim()) ? 'cus.segments.replace' : 'cus.segments.more')}
+      {t(saved.some(([label]) => label === name.trim()) ? 'cus.segments.replace' : 'cus.segments.more')}
     </p>
     {@render refusal()}
   </Confirm>
 {:else if asks && current}
   <Confirm
     title={current}
-    does={word('cus.segments.delete')}
+    does={t('cus.segments.delete')}
     busy={work.busy}
     onyes={() => set(current, null)}
     onno={() => (asks = undefined)}
   >
-    <p>{word('cus.segments.delete.more')}</p>
+    <p>{t('cus.segments.delete.more')}</p>
     {@render refusal()}
   </Confirm>
 {/if}

@@ -11,7 +11,7 @@
   import BookingOwnerPicker from './BookingOwnerPicker.svelte';
   import { customerName, pairOf, type Profile } from '$admin/shared/customers/customer';
   import { type Names, opposite } from './unmerge';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   type Props = {
     customer: Profile;
@@ -27,8 +27,8 @@
   const names: Names =
     keptName === otherName
       ? {
-          customer: word('cus.unmerge.kept', { name: keptName }),
-          other: word('cus.unmerge.other', { name: otherName }),
+          customer: t('cus.unmerge.kept', { name: keptName }),
+          other: t('cus.unmerge.other', { name: otherName }),
         }
       : { customer: keptName, other: otherName };
   let move: string[] = $state.raw([]);
@@ -57,16 +57,16 @@
 </script>
 
 <ActionDialog
-  title={word('cus.unmerge')}
-  does={word('cus.unmerge')}
+  title={t('cus.unmerge')}
+  does={t('cus.unmerge')}
   ready={separated.isCurrent}
   request={body}
   run={undo}
   {onno}
 >
-  <p>{word('cus.unmerge.more', { name: otherName })}</p>
+  <p>{t('cus.unmerge.more', { name: otherName })}</p>
   {#if preview?.bookings.length}
-    <h3>{word('cus.unmerge.bookings')}</h3>
+    <h3>{t('cus.unmerge.bookings')}</h3>
     {#each preview.bookings as booking (booking.id)}
       <BookingOwnerPicker {booking} {names} onmove={() => toggle(booking.id)} />
     {/each}
@@ -74,15 +74,15 @@
   {#if misaddressed.length}
     <div>
       <label class="check strong">
-        <input type="checkbox" bind:checked={correctsContacts} />{word('cus.unmerge.contacts')}
+        <input type="checkbox" bind:checked={correctsContacts} />{t('cus.unmerge.contacts')}
       </label>
       {#each misaddressed as { id, booking_reference, title, owner, right_email, right_phone } (id)}
         {@const contact = [right_email, right_phone].filter(Boolean).join(', ')}
         <p class="effect">
           <Exact text={booking_reference ?? title} />:
-          {#if !correctsContacts}{word('cus.unmerge.contacts.kept', { name: names[opposite(owner)] })}
-          {:else if contact}{word('cus.unmerge.contacts.to', { contact })}
-          {:else}{word('cus.unmerge.contacts.none', { name: names[opposite(owner)] })}{/if}
+          {#if !correctsContacts}{t('cus.unmerge.contacts.kept', { name: names[opposite(owner)] })}
+          {:else if contact}{t('cus.unmerge.contacts.to', { contact })}
+          {:else}{t('cus.unmerge.contacts.none', { name: names[opposite(owner)] })}{/if}
         </p>
       {/each}
     </div>
@@ -90,12 +90,12 @@
   {#if preview?.credit.length}
     <div>
       <label class="check strong">
-        <input type="checkbox" bind:checked={restoresCredit} />{word('cus.unmerge.credit')}
+        <input type="checkbox" bind:checked={restoresCredit} />{t('cus.unmerge.credit')}
       </label>
       {#each preview.credit as { booking_reference, amount, owner }, n (n)}
         <p class="effect">
           <Filled
-            text={word(restoresCredit ? 'cus.unmerge.credit.back' : 'cus.unmerge.credit.kept')}
+            text={t(restoresCredit ? 'cus.unmerge.credit.back' : 'cus.unmerge.credit.kept')}
             owner={names[owner]}
             spender={names[opposite(owner)]}
             amount={money(amount)}

@@ -4,14 +4,13 @@
   import type { Schemas } from '$lib/api/client';
   import { cluster } from '$lib/api/clock';
   import { dayShort } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { inWords } from '$domain/showtimes/rows';
   import { outcomesInWords } from '$admin/door/calls/outcomes';
   import { dateOnly } from '$admin/kit/time/days';
   import { saleItem, timeLeft } from '$admin/shared/desk/sale-items.svelte';
   import { type Profile, startOf } from '$admin/shared/customers/customer';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   /** `children` go between the two lists. */
   let { customer, children }: { customer: Profile; children: Snippet } = $props();
@@ -21,7 +20,7 @@
   /** Standing places all have the same label, so only their number says anything. */
   const seats = (labels: string[]) =>
     labels.length > NAMED_MAX || new Set(labels).size < labels.length
-      ? say('places.n', { n: labels.length })
+      ? t('places.n', { n: labels.length })
       : inWords(labels).join(' · ');
 
   type CalledOff = Schemas['CalledOffBooking'];
@@ -43,12 +42,12 @@
 
 {#snippet more(list: keyof typeof shown, length: number)}
   {#if length > shown[list]}
-    <footer><button class="button" type="button" onclick={() => (shown[list] = length)}>{say('more')}</button></footer>
+    <footer><button class="button" type="button" onclick={() => (shown[list] = length)}>{t('more')}</button></footer>
   {/if}
 {/snippet}
 
 <section class="card" data-next>
-  <header><h2>{word('cus.next')}</h2></header>
+  <header><h2>{t('cus.next')}</h2></header>
   <ul class="plain todo">
     {#each cancelled as booking (booking)}
       {@const day = lastDay(booking)}
@@ -57,11 +56,11 @@
       <li data-cancelled>
         <div class="what">
           <strong>{booking.title}</strong>
-          <div class="dim"><Exact text={startOf(booking)} /> · {say('places.n', { n: booking.places })}</div>
+          <div class="dim"><Exact text={startOf(booking)} /> · {t('places.n', { n: booking.places })}</div>
           {#if decided.length}<div class="dim">{outcomesInWords(decided)}</div>{/if}
         </div>
         <span class="tag" class:warn={isOpen}>
-          {day ? word('cus.cancelled.choose', { day }) : word(isOpen ? 'cus.cancelled.owed' : 'cus.cancelled')}
+          {day ? t('cus.cancelled.choose', { day }) : t(isOpen ? 'cus.cancelled.owed' : 'cus.cancelled')}
         </span>
         {#if booking.order}<a href="/admin/order/{booking.order}">
             <Exact text={booking.booking_reference ?? ''} />
@@ -76,18 +75,18 @@
         <div class="what">
           <strong>{visit.title}</strong>
           <div class="dim">
-            <Exact text="{visit.postponed ? word('cus.postponed') : startOf(visit)} · {seats(visit.places)}" />
+            <Exact text="{visit.postponed ? t('cus.postponed') : startOf(visit)} · {seats(visit.places)}" />
           </div>
         </div>
-        {#if day}<span class="tag warn">{word('cus.postponed.choose', { day })}</span>{/if}
-        {#if visit.held_until}<span class="tag warn">{word('cus.held', { day: dateOnly(visit.held_until) })}</span>{/if}
+        {#if day}<span class="tag warn">{t('cus.postponed.choose', { day })}</span>{/if}
+        {#if visit.held_until}<span class="tag warn">{t('cus.held', { day: dateOnly(visit.held_until) })}</span>{/if}
         {#if visit.order}
           <a href="/admin/order/{visit.order}"><Exact text={visit.booking_reference ?? ''} /></a>
         {:else}
-          <a class="button" href="/admin/desk/{visit.showtime}?collect={visit.reservation}">{word('cus.collect')}</a>
+          <a class="button" href="/admin/desk/{visit.showtime}?collect={visit.reservation}">{t('cus.collect')}</a>
         {/if}
       </li>
-    {:else}{#if !cancelled.length}<li class="dim">{word('cus.next.none')}</li>{/if}{/each}
+    {:else}{#if !cancelled.length}<li class="dim">{t('cus.next.none')}</li>{/if}{/each}
   </ul>
   {@render more('visits', customer.next_visits.length)}
 </section>
@@ -95,9 +94,9 @@
 {#if usual}
   <section class="card">
     <header>
-      <h2>{word('cus.usual')}</h2>
+      <h2>{t('cus.usual')}</h2>
       <strong><Exact text={seats(usual.labels)} /></strong>
-      <span class="dim">{word('cus.usual.times', { n: usual.times })}</span>
+      <span class="dim">{t('cus.usual.times', { n: usual.times })}</span>
     </header>
     <ul class="plain todo">
       {#each usual.offers.slice(0, shown.offers) as offer (offer.showtime)}
@@ -107,22 +106,22 @@
             <div class="dim"><Exact text={startOf(offer)} /></div>
           </div>
           {#if isInSale(offer.showtime)}
-            <span class="tag warn">{word('cus.usual.in_sale')}</span>
+            <span class="tag warn">{t('cus.usual.in_sale')}</span>
             <a class="button" aria-describedby="offer-{offer.showtime}" href="/admin/desk/{offer.showtime}">
-              {word('cus.usual.continue')}
+              {t('cus.usual.continue')}
             </a>
           {:else}
-            {#if !offer.available}<span class="tag">{word('cus.usual.taken')}</span>{/if}
+            {#if !offer.available}<span class="tag">{t('cus.usual.taken')}</span>{/if}
             <a
               class="button"
               aria-describedby="offer-{offer.showtime}"
               href="/admin/desk/{offer.showtime}?customer={customer.id}{offer.available ? '&seats=usual' : ''}"
             >
-              {word(offer.available ? 'cus.usual.book' : 'cus.usual.other')}
+              {t(offer.available ? 'cus.usual.book' : 'cus.usual.other')}
             </a>
           {/if}
         </li>
-      {:else}<li class="dim">{word('cus.usual.none')}</li>{/each}
+      {:else}<li class="dim">{t('cus.usual.none')}</li>{/each}
     </ul>
     {@render more('offers', usual.offers.length)}
   </section>

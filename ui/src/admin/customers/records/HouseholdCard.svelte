@@ -8,7 +8,7 @@
   import CustomerChooseDialog from '$admin/shared/customers/CustomerChooseDialog.svelte';
   import { customerName, customersAt, type Details, pathOf, type Profile } from '$admin/shared/customers/customer';
   import CustomerEditDialog from '$admin/shared/customers/CustomerEditDialog.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { customer, onchange }: { customer: Profile; onchange: () => Promise<void> } = $props();
   const work = new Work();
@@ -32,18 +32,18 @@
 </script>
 
 <section class="slip" data-household>
-  <h2>{word('cus.household')}</h2>
+  <h2>{t('cus.household')}</h2>
   {#if members.length}
     <ul class="plain">
       {#each members as { id, name } (id)}
-        <li><a href="/admin/customer/{id}">{name || word('cus.customer')}</a></li>
+        <li><a href="/admin/customer/{id}">{name || t('cus.customer')}</a></li>
       {/each}
     </ul>
   {/if}
   <div class="row">
-    <button class="button quiet" type="button" onclick={() => (asks = 'add')}>{word('cus.household.add')}…</button>
+    <button class="button quiet" type="button" onclick={() => (asks = 'add')}>{t('cus.household.add')}…</button>
     <button class="button quiet" type="button" onclick={() => (asks = members.length ? 'leave' : 'join')}>
-      {word(members.length ? 'cus.household.leave' : 'cus.household.join')}…
+      {t(members.length ? 'cus.household.leave' : 'cus.household.join')}…
     </button>
   </div>
 </section>
@@ -51,25 +51,25 @@
   <CustomerEditDialog livesWith={customer} onsaved={changed} onno={close} />
 {:else if asks === 'join'}
   <CustomerChooseDialog
-    title={word('cus.household.join.title', { name: customerName(customer) })}
-    does={word('cus.household.join')}
-    hint={word('cus.household.more')}
+    title={t('cus.household.join.title', { name: customerName(customer) })}
+    does={t('cus.household.join')}
+    hint={t('cus.household.more')}
     except={customer.id}
     onchosen={({ id }) => moveTo(id)}
     onno={close}
   />
 {:else if asks === 'leave'}
   <Confirm
-    title={word('cus.household.leave.title', { name: customerName(customer) })}
-    does={word('cus.household.leave')}
+    title={t('cus.household.leave.title', { name: customerName(customer) })}
+    does={t('cus.household.leave')}
     ready={!sharesEmail}
     busy={work.busy}
     onyes={() => work.do(() => moveTo(null))}
     onno={close}
   >
-    <p>{word('cus.household.leave.more')}</p>
+    <p>{t('cus.household.leave.more')}</p>
     {#if sharesEmail || work.problem?.reason === 'email-of-other-customer'}
-      <p class="note warn" role="alert">{word('cus.household.leave.shared')}</p>
+      <p class="note warn" role="alert">{t('cus.household.leave.shared')}</p>
     {:else if work.problem}<Refusal problem={work.problem} />{/if}
   </Confirm>
 {/if}

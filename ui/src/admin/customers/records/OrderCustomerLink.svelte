@@ -5,13 +5,13 @@
   import ChosenCustomerCard from '$admin/shared/customers/ChosenCustomerCard.svelte';
   import type { Customer } from '$admin/shared/customers/customer';
   import FollowUpCheckbox from '$admin/shared/customers/FollowUpCheckbox.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { order, onchange }: { order: Schemas['Order']; onchange: () => Promise<void> } = $props();
   let isChoosing = $state(false);
   let changesBuyer = $state(false);
   const named = $derived(order.buyer.name || order.buyer.email);
-  const title = $derived(word(order.customer ? 'cus.order.move' : 'cus.order.link'));
+  const title = $derived(t(order.customer ? 'cus.order.move' : 'cus.order.link'));
 
   async function link({ id, name, emails: [email], phone }: Customer): Promise<void> {
     const params = { path: { customer: id, order: order.id } };
@@ -33,16 +33,16 @@
 {#if isChoosing}
   <CustomerChooseDialog
     {title}
-    does={word('cus.order.do')}
-    hint={word('cus.order.more')}
+    does={t('cus.order.do')}
+    hint={t('cus.order.more')}
     except={order.customer ?? undefined}
     onchosen={link}
     onno={() => (isChoosing = changesBuyer = false)}
   >
     {#if named}
       <FollowUpCheckbox
-        label={word('cus.order.buyer')}
-        more={word('cus.order.buyer.more', { name: named })}
+        label={t('cus.order.buyer')}
+        more={t('cus.order.buyer.more', { name: named })}
         bind:checked={changesBuyer}
       />
     {/if}

@@ -6,7 +6,7 @@
   import CustomerEraseButton from '$admin/customers/privacy/CustomerEraseButton.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { pathOf, type Profile } from '$admin/shared/customers/customer';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { customer, onerased }: { customer: Profile; onerased: () => void } = $props();
   const work = new Work();
@@ -18,12 +18,12 @@
 </script>
 
 <section class="slip">
-  <h2>{word('cus.data')}</h2>
+  <h2>{t('cus.data')}</h2>
   {#if work.problem}<Refusal problem={work.problem} />{/if}
   <div class="row">
     <button class="button" type="button" disabled={work.busy} onclick={() => work.do(save)}>
-      {word('cus.data.download')}
+      {t('cus.data.download')}
     </button>
-    <CustomerEraseButton {customer} label={word('cus.data.erase')} {onerased} />
+    <CustomerEraseButton {customer} label={t('cus.data.erase')} {onerased} />
   </div>
 </section>

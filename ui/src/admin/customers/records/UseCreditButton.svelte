@@ -5,7 +5,7 @@
   import { creditParts } from '$admin/shared/tenders/credit';
   import type { Payment } from '$admin/shared/tenders/payment.svelte';
   import type { Profile } from '$admin/shared/customers/customer';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { customer, payment, onused }: { customer: Profile; payment: Payment; onused: () => void } = $props();
   const parts = $derived(creditParts(customer.credit, payment.terms.due(), payment.parts));
@@ -23,6 +23,6 @@
 
 {#if amount && payment.ways.includes('gift') && payment.way !== 'free'}
   <button class="button wide" type="button" onclick={use}>
-    <span><Filled text={word('cus.credit.use')} amount={money({ amount, currency: payment.currency })} /></span>
+    <span><Filled text={t('cus.credit.use')} amount={money({ amount, currency: payment.currency })} /></span>
   </button>
 {/if}

@@ -1,11 +1,11 @@
 // The entries of a customer's History, from their profile and their orders.
 import type { Schemas } from '$lib/api/client';
-import { say, sayIf } from '$lib/i18n/words.svelte';
+import { sayIf } from '$lib/i18n/words.svelte';
 import { lineName, linesOf } from '$domain/order-lines/lines';
 import { outcomesInWords } from '$admin/door/calls/outcomes';
 import { singlePerformances, subscriptionsOf } from '$admin/shared/orders/ticket-groups';
 import { contactLine, customerName, type Profile, startOf } from '$admin/shared/customers/customer';
-import { word } from 'texts:admin-customers';
+import { t } from 'texts:admin-customers';
 
 export type Entry = {
   at: string;
@@ -25,8 +25,8 @@ const titlesOf = (order: Schemas['Order']): string[] => [
 
 const orderEntry = (order: Schemas['Order']): Entry => ({
   at: order.placed_at,
-  text: word('cus.history.order'),
-  more: order.gift ? say('gift') : titlesOf(order).join(' · '),
+  text: t('cus.history.order'),
+  more: order.gift ? t('gift') : titlesOf(order).join(' · '),
   link: { href: `/admin/order/${order.id}`, text: order.booking_reference },
   order,
 });
@@ -34,18 +34,18 @@ const orderEntry = (order: Schemas['Order']): Entry => ({
 const creditEntries = ({ credit_history }: Profile): Entry[] =>
   credit_history.map(({ at, kind, amount, gift_voucher, order, booking_reference, by_other }) => ({
     at,
-    text: sayIf(`cus.history.credit.${kind}`) ?? word('cus.credit'),
-    more: by_other ? word('cus.history.credit.by-other') : undefined,
+    text: sayIf(`cus.history.credit.${kind}`) ?? t('cus.credit'),
+    more: by_other ? t('cus.history.credit.by-other') : undefined,
     link: order
-      ? { href: `/admin/order/${order}`, text: booking_reference ?? word('cus.history.order') }
-      : { href: `/admin/gifts/${gift_voucher}`, text: say('gift') },
+      ? { href: `/admin/order/${order}`, text: booking_reference ?? t('cus.history.order') }
+      : { href: `/admin/gifts/${gift_voucher}`, text: t('gift') },
     amount,
   }));
 
 function mergeEntries({ merged, merge_history: steps }: Profile): Entry[] {
   const current = merged.map((record) => ({
     at: record.merged_at ?? record.created_at,
-    text: word('cus.history.merged', { name: customerName(record) }),
+    text: t('cus.history.merged', { name: customerName(record) }),
     more: contactLine(record),
     record,
   }));
@@ -55,12 +55,12 @@ function mergeEntries({ merged, merge_history: steps }: Profile): Entry[] {
     .filter((step) => !standing.includes(step))
     .map(({ at, action, other, name }) => ({
       at,
-      text: word(action === 'merged' ? 'cus.history.merged' : 'cus.history.separated', {
-        name: name || word('cus.history.other'),
+      text: t(action === 'merged' ? 'cus.history.merged' : 'cus.history.separated', {
+        name: name || t('cus.history.other'),
       }),
       link:
         name && action === 'separated' && !merged.some(({ id }) => id === other)
-          ? { href: `/admin/customer/${other}`, text: word('cus.history.open') }
+          ? { href: `/admin/customer/${other}`, text: t('cus.history.open') }
           : undefined,
     }));
   return [...current, ...earlier];
@@ -68,7 +68,7 @@ function mergeEntries({ merged, merge_history: steps }: Profile): Entry[] {
 
 const calledOffEntry = (booking: Schemas['CalledOffBooking']): Entry => ({
   at: booking.called_off_at,
-  text: word(
+  text: t(
     !booking.order
       ? 'cus.history.cancelled.reservation'
       : booking.postponed
@@ -78,7 +78,7 @@ const calledOffEntry = (booking: Schemas['CalledOffBooking']): Entry => ({
   more: [
     booking.title,
     startOf(booking),
-    outcomesInWords(booking.outcomes) || say('places.n', { n: booking.places }),
+    outcomesInWords(booking.outcomes) || t('places.n', { n: booking.places }),
   ].join(' · '),
 });
 
@@ -90,13 +90,13 @@ export const historyOf = (customer: Profile, orders: Schemas['Order'][]): Entry[
     ...customer.called_off.map(calledOffEntry),
     ...customer.past_visits.map(({ starts_at: at, came, title }) => ({
       at,
-      text: word(came ? 'cus.history.came' : 'cus.history.missed'),
+      text: t(came ? 'cus.history.came' : 'cus.history.missed'),
       more: title,
     })),
     ...[...customer.consent_history].reverse().map(({ at, channel, state, source, wording }) => ({
       at,
-      text: `${word('cus.marketing')} (${word(`cus.channel.${channel}`)}): ${word(`cus.state.${state}`)}`,
-      more: [word(`cus.source.${source}`), wording].filter(Boolean).join(' · '),
+      text: `${t('cus.marketing')} (${t(`cus.channel.${channel}`)}): ${t(`cus.state.${state}`)}`,
+      more: [t(`cus.source.${source}`), wording].filter(Boolean).join(' · '),
     })),
     ...mergeEntries(customer),
   ].sort((a, b) => Date.parse(b.at) - Date.parse(a.at));

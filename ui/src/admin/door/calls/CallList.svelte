@@ -1,7 +1,6 @@
 <!-- Who has to be rung about a performance that was cancelled, postponed or moved, and what its customers have chosen. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { printSheet } from '$admin/door/front-of-house/print-sheet';
   import { Query } from '$admin/kit/query.svelte';
@@ -9,7 +8,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import CallListItem from './CallListItem.svelte';
   import { changeInWords, OUTCOMES } from './outcomes';
-  import { word } from 'texts:admin-calls';
+  import { t } from 'texts:admin-calls';
 
   let { shown }: { shown: Shown } = $props();
   const EVERY_MS = 15_000;
@@ -50,7 +49,7 @@
     {/each}
   </ul>
   {#if !isPaper && calls.length > most[name]}
-    <p><button class="button" type="button" onclick={() => (most[name] *= 4)}>{say('more')}</button></p>
+    <p><button class="button" type="button" onclick={() => (most[name] *= 4)}>{t('more')}</button></p>
   {/if}
 {/snippet}
 
@@ -64,8 +63,8 @@
   {@render rows(toRing, 'ring', isPaper)}
   {#if unreachable.length}
     <p class="unreachable">
-      <strong>{word('calls.no_contact', { n: unreachable.length })}.</strong>
-      {word('calls.no_contact.hint')}
+      <strong>{t('calls.no_contact', { n: unreachable.length })}.</strong>
+      {t('calls.no_contact.hint')}
     </p>
     {@render rows(unreachable, 'no_contact', isPaper)}
   {/if}
@@ -75,41 +74,41 @@
 {#if list?.items.length}
   {@const { counts, outcomes } = list}
   {#if hasOutcomes}
-    <h2 class="outcomes">{word('calls.outcomes')}</h2>
+    <h2 class="outcomes">{t('calls.outcomes')}</h2>
     <dl class="figures">
       {#each OUTCOMES as outcome (outcome)}
         {@const count = outcomes.find((one) => one.outcome === outcome)}
         <div>
-          <dt>{word(`calls.outcome.${outcome}`)}</dt>
+          <dt>{t(`calls.outcome.${outcome}`)}</dt>
           <dd data-outcome={outcome}>{count?.tickets ?? 0}</dd>
-          {#if count}<dd>{word('calls.orders', { n: count.orders })}</dd>{/if}
+          {#if count}<dd>{t('calls.orders', { n: count.orders })}</dd>{/if}
         </div>
       {/each}
     </dl>
   {/if}
   <section class="card" data-calls>
     <header>
-      <h2>{word('calls')}</h2>
+      <h2>{t('calls')}</h2>
       <span class="tag {counts.to_ring ? 'warn' : 'ok'}" role="status">
-        {counts.to_ring ? word('calls.left', { n: counts.to_ring }) : word('calls.none')}
+        {counts.to_ring ? t('calls.left', { n: counts.to_ring }) : t('calls.none')}
       </span>
       {#if toRing.length || unreachable.length}
-        <button class="button push" type="button" onclick={() => printSheet(word('calls'), shown, people)}>
-          {word('calls.print')}
+        <button class="button push" type="button" onclick={() => printSheet(t('calls'), shown, people)}>
+          {t('calls.print')}
         </button>
       {/if}
     </header>
     {@render whatChanged()}
-    {#if counts.to_ring}<p class="dim">{word('calls.hint')}</p>{/if}
+    {#if counts.to_ring}<p class="dim">{t('calls.hint')}</p>{/if}
     {#if outcomes.some(({ outcome }) => outcome === 'automatic' || outcome === 'refunded')}
-      <p class="dim">{word('calls.refunds.hint')}</p>
+      <p class="dim">{t('calls.refunds.hint')}</p>
     {/if}
     {#if work.problem}<div class="in"><Refusal problem={work.problem} /></div>{/if}
     {@render people(false)}
     {#each ['by_email', 'has_chosen'] as const as status (status)}
       {#if counts[status]}
         <details>
-          <summary>{word(`calls.${status}`, { n: counts[status] })}</summary>
+          <summary>{t(`calls.${status}`, { n: counts[status] })}</summary>
           {@render rows(having(status), status)}
         </details>
       {/if}

@@ -2,16 +2,15 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { dayShort, time } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { outcomesInWords } from './outcomes';
   import PhoneLink from './PhoneLink.svelte';
-  import { word } from 'texts:admin-calls';
+  import { t } from 'texts:admin-calls';
 
   type Props = { call: Schemas['Call']; zone: string; ontick?: ((box: HTMLInputElement) => void) | undefined };
   let { call, zone, ontick }: Props = $props();
-  const name = $derived(call.name || word('calls.nameless'));
+  const name = $derived(call.name || t('calls.nameless'));
   const decided = $derived(call.outcomes.filter(({ outcome }) => outcome !== 'undecided'));
 </script>
 
@@ -26,7 +25,7 @@
     {#if call.rung_at}
       {@const when = `${dayShort(call.rung_at, zone)}, ${time(call.rung_at, zone)}`}
       <span class="small dim">
-        <Filled text={word(call.rung_by ? 'calls.rung.by' : 'calls.rung')} name={call.rung_by ?? ''} {when} />
+        <Filled text={t(call.rung_by ? 'calls.rung.by' : 'calls.rung')} name={call.rung_by ?? ''} {when} />
       </span>
     {/if}
   </div>
@@ -37,10 +36,10 @@
   </div>
   <div>
     <span>
-      {say('places.n', { n: call.places })} ·
+      {t('places.n', { n: call.places })} ·
       {#if call.booking_reference}<a href="/admin/order/{call.id}"><Exact text={call.booking_reference} /></a>
-      {:else if call.customer}<a href="/admin/customer/{call.customer}">{word('calls.reservation')}</a>
-      {:else}{word('calls.reservation')}{/if}
+      {:else if call.customer}<a href="/admin/customer/{call.customer}">{t('calls.reservation')}</a>
+      {:else}{t('calls.reservation')}{/if}
     </span>
     {#if decided.length}<span class="small dim">{outcomesInWords(decided)}</span>{/if}
     {#if call.note}<span class="small dim">{call.note}</span>{/if}

@@ -1,7 +1,6 @@
 import type { Schemas } from '$lib/api/client';
 import { dayShort, time } from '$lib/i18n/format';
-import { say } from '$lib/i18n/words.svelte';
-import { word } from 'texts:admin-calls';
+import { t } from 'texts:admin-calls';
 
 export const OUTCOMES = [
   'undecided',
@@ -14,7 +13,7 @@ export const OUTCOMES = [
 
 /** The tickets of each outcome, as in "Undecided: 4 tickets · Refunded: 1 ticket". */
 export const outcomesInWords = (counts: Schemas['OutcomeCount'][]): string =>
-  counts.map(({ outcome, tickets: n }) => `${word(`calls.outcome.${outcome}`)}: ${say('places.n', { n })}`).join(' · ');
+  counts.map(({ outcome, tickets: n }) => `${t(`calls.outcome.${outcome}`)}: ${t('places.n', { n })}`).join(' · ');
 
 type Changed = Pick<Schemas['Showtime'], 'starts_at' | 'moved_from'> & {
   title: string;
@@ -26,7 +25,7 @@ type Changed = Pick<Schemas['Showtime'], 'starts_at' | 'moved_from'> & {
 export function changeInWords({ title, state, starts_at, moved_from, zone }: Changed): string {
   const shortDayAndTime = (at: string) => `${dayShort(at, zone ?? 'UTC')}, ${time(at, zone ?? 'UTC')}`;
   const when = shortDayAndTime(starts_at);
-  if (state === 'cancelled' || state === 'postponed') return word(`calls.about.${state}`, { title, when });
-  if (moved_from) return word('calls.about.moved_from', { title, when, from: shortDayAndTime(moved_from) });
-  return word('calls.about.moved', { title, when });
+  if (state === 'cancelled' || state === 'postponed') return t(`calls.about.${state}`, { title, when });
+  if (moved_from) return t('calls.about.moved_from', { title, when, from: shortDayAndTime(moved_from) });
+  return t('calls.about.moved', { title, when });
 }

@@ -12,9 +12,8 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { american } from '$admin/door/scanning/scanned';
   import { allowSound, signal } from '$admin/door/scanning/signal';
-  import { tell } from 'texts:admin';
   import { collect, collectScanned, named, type Scan } from './collect-extras';
-  import { word } from 'texts:admin-front-of-house';
+  import { t } from 'texts:admin+admin-front-of-house';
 
   type Props = { showtime: string; zone: string; parties: Schemas['PartyWithExtras'][]; onchange: () => void };
   let { showtime, zone, parties, onchange }: Props = $props();
@@ -36,7 +35,7 @@
   const sameTime = $derived(last?.verdict === 'already_collected' && times.length === 1 ? times[0] : undefined);
   const nameOf = ({ quantity, name }: Schemas['ExtraToCollect']) => `${quantity} × ${name}`;
   const headingOf = (verdict: string) =>
-    sayIf(`interval.verdict.${verdict}`) ?? sayIf(`verdict.${verdict}`) ?? tell('verdict.void');
+    sayIf(`interval.verdict.${verdict}`) ?? sayIf(`verdict.${verdict}`) ?? t('verdict.void');
 
   /** A hand scanner's Enter must not press a button. On a phone the keyboard would cover the verdict. */
   function focus(): void {
@@ -83,14 +82,14 @@
   <div class="verdict" class:old={work.busy} data-verdict={tone} role="status" aria-live="assertive">
     {#if work.problem}
       <span class="form" aria-hidden="true">!</span>
-      <div><strong>{tell('verdict.not.asked')}</strong></div>
+      <div><strong>{t('verdict.not.asked')}</strong></div>
     {:else if last}
       {#if tone !== 'none'}
         <span class="form" aria-hidden="true">{tone === 'ok' ? '✓' : tone === 'ask' ? '–' : '✕'}</span>
       {/if}
       <div>
         <strong>
-          {#if sameTime}<Filled text={word('interval.already')} time={sameTime} />{:else}{headingOf(last.verdict)}{/if}
+          {#if sameTime}<Filled text={t('interval.already')} time={sameTime} />{:else}{headingOf(last.verdict)}{/if}
         </strong>
         {#each last.lines as line (`${line.order}/${line.line}`)}
           <span class={tone === 'ok' ? 'type' : 'seat'} translate="no">{nameOf(line)}</span>
@@ -98,26 +97,26 @@
         {#each earlier as line (`${line.order}/${line.line}`)}
           <span class:seat={tone === 'no'}>
             {#if sameTime}{nameOf(line)}{:else}<Filled
-                text={word('interval.earlier')}
+                text={t('interval.earlier')}
                 line={nameOf(line)}
                 time={timeOf(line)}
               />{/if}
           </span>
         {/each}
       </div>
-    {:else}<div><strong>{word('interval.ready')}</strong></div>{/if}
+    {:else}<div><strong>{t('interval.ready')}</strong></div>{/if}
   </div>
   <div class="stack">
     {#if work.problem}<Refusal problem={work.problem} />{/if}
     {#if last?.verdict === 'collected' && !work.problem}
       {@const done = last}
       <button class="button wide" type="button" disabled={work.busy} onclick={() => undo(done)}>
-        {word('interval.undo')}
+        {t('interval.undo')}
       </button>
     {/if}
     <form onsubmit={submit}>
       <label class="field">
-        <span>{tell('door.code')}</span>
+        <span>{t('door.code')}</span>
         <input
           autocomplete="off"
           autocapitalize="none"
@@ -129,11 +128,11 @@
           oninput={() => code || (keys = '')}
         />
       </label>
-      <button class="button">{word('interval.hand_out')}</button>
+      <button class="button">{t('interval.hand_out')}</button>
     </form>
     {#if hasCamera}<Camera oncode={seen} onend={() => (hasCamera = false)} />
-    {:else}<button class="button main big wide" type="button" onclick={startCamera}>{tell('camera.start')}</button>{/if}
-    <p class="small dim">{word('interval.scan.hint')}</p>
+    {:else}<button class="button main big wide" type="button" onclick={startCamera}>{t('camera.start')}</button>{/if}
+    <p class="small dim">{t('interval.scan.hint')}</p>
   </div>
 </div>
 

@@ -12,7 +12,7 @@
   import { may } from '$admin/shared/session/session.svelte';
   import { collect, named } from './collect-extras';
   import { extrasOf } from './sheet-search';
-  import { word } from 'texts:admin-front-of-house';
+  import { t } from 'texts:admin-front-of-house';
 
   type Party = Schemas['PartyWithExtras'];
   type Line = Schemas['ExtraToCollect'];
@@ -37,14 +37,14 @@
 </script>
 
 <section class="card" data-list="extras">
-  <header><h2>{word('foh.extras')}</h2></header>
+  <header><h2>{t('foh.extras')}</h2></header>
   {#if !search}
     <table class="list-table" data-totals>
       <thead>
         <tr>
-          <th scope="col">{word('interval.prepare')}</th>
-          <th scope="col" class="n">{word('interval.ordered')}</th>
-          <th scope="col" class="n">{word('interval.left')}</th>
+          <th scope="col">{t('interval.prepare')}</th>
+          <th scope="col" class="n">{t('interval.ordered')}</th>
+          <th scope="col" class="n">{t('interval.left')}</th>
         </tr>
       </thead>
       <tbody>
@@ -67,7 +67,7 @@
     {#each found as party (party.order)}
       <li data-party={party.booking_reference}>
         <div>
-          <strong>{party.buyer || word('foh.nameless')}</strong>
+          <strong>{party.buyer || t('foh.nameless')}</strong>
           <div class="small">
             {#if may('orders')}
               <a href="/admin/order/{party.order}"><Exact text={party.booking_reference} /></a>
@@ -88,7 +88,7 @@
                 {line.quantity} × {line.name}
                 {#if line.collected_at}
                   <span class="tag ok">
-                    <Filled text={word('interval.at')} time={time(line.collected_at, shown.zone)} />
+                    <Filled text={t('interval.at')} time={time(line.collected_at, shown.zone)} />
                   </span>
                 {/if}
               </span>

@@ -11,12 +11,11 @@
   import { shown as readShown, type Shown } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
-  import { tell } from 'texts:admin';
   import FrontOfHouseExtras from './FrontOfHouseExtras.svelte';
   import { printSheet } from './print-sheet';
   import ExtraScanner from './ExtraScanner.svelte';
   import FrontOfHouseSheet from './FrontOfHouseSheet.svelte';
-  import { word } from 'texts:admin-front-of-house';
+  import { t } from 'texts:admin+admin-front-of-house';
 
   type Lists = { sheet?: Schemas['FrontOfHouse']; extras: Schemas['OrderedExtras'] };
 
@@ -49,24 +48,24 @@
   {@const { event, showtime, zone } = shown}
   {#snippet warning()}
     {#if showtime.state === 'cancelled' || showtime.state === 'postponed'}
-      <p class="note bad"><strong>{tell(`state.${showtime.state}`)}</strong></p>
+      <p class="note bad"><strong>{t(`state.${showtime.state}`)}</strong></p>
     {/if}
   {/snippet}
   {#snippet lists(search: string)}
     {#if sheet}<FrontOfHouseSheet {sheet} {shown} {search} onchange={load} />
     {:else if extras.items.length}<FrontOfHouseExtras list={extras} {shown} {search} onchange={load} />
-    {:else}<p class="dim">{word('interval.none')}</p>{/if}
+    {:else}<p class="dim">{t('interval.none')}</p>{/if}
   {/snippet}
   {#snippet paper()}{@render warning()}{@render lists('')}{/snippet}
-  <Head title={event.title} window="{tell('front_of_house')}: {event.title}">
+  <Head title={event.title} window="{t('front_of_house')}: {event.title}">
     {#snippet sub()}
-      {tell('front_of_house')} · <Exact text={whenOf(showtime)} />
-      {#if showtime.doors_at}· <Filled text={word('foh.doors')} time={time(showtime.doors_at, zone)} />{/if}
+      {t('front_of_house')} · <Exact text={whenOf(showtime)} />
+      {#if showtime.doors_at}· <Filled text={t('foh.doors')} time={time(showtime.doors_at, zone)} />{/if}
     {/snippet}
-    {#if may('orders')}<a class="button" href="/admin/house/{id}">{tell('today.house')}</a>{/if}
-    {#if may('door')}<a class="button" href="/admin/door/{id}">{tell('today.door')}</a>{/if}
-    <button class="button main" type="button" onclick={() => printSheet(tell('front_of_house'), shown, paper)}>
-      {word('foh.print')}
+    {#if may('orders')}<a class="button" href="/admin/house/{id}">{t('today.house')}</a>{/if}
+    {#if may('door')}<a class="button" href="/admin/door/{id}">{t('today.door')}</a>{/if}
+    <button class="button main" type="button" onclick={() => printSheet(t('front_of_house'), shown, paper)}>
+      {t('foh.print')}
     </button>
   </Head>
   <div class="lists">
@@ -77,13 +76,13 @@
         class="input"
         type="search"
         autocomplete="off"
-        aria-label={word('foh.find')}
-        placeholder={word('foh.find')}
+        aria-label={t('foh.find')}
+        placeholder={t('foh.find')}
         bind:value={search}
       />
       {#if may('door') && (extras.items.length || isScanning)}
         <button class="button" type="button" aria-expanded={isScanning} onclick={() => (isScanning = !isScanning)}>
-          {word('foh.scan')}
+          {t('foh.scan')}
         </button>
       {/if}
     </div>
@@ -95,7 +94,7 @@
     {@render lists(search.trim())}
   </div>
 {:else if problem}
-  <Head title={tell('front_of_house')} />
+  <Head title={t('front_of_house')} />
   <Refusal {problem} retry={load} />
 {:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
 

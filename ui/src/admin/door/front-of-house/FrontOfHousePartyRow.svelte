@@ -9,21 +9,21 @@
   import { may } from '$admin/shared/session/session.svelte';
   import TicketHandOverButton from './TicketHandOverButton.svelte';
   import type { ListName, Party } from './sheet-search';
-  import { word } from 'texts:admin-front-of-house';
+  import { t } from 'texts:admin-front-of-house';
 
   type Props = { party: Party; list: ListName; shown: Shown; onchange: () => Promise<void> };
   let { party, list, shown, onchange }: Props = $props();
-  const name = $derived(party.name || word('foh.nameless'));
+  const name = $derived(party.name || t('foh.nameless'));
   const spaces = $derived(party.wheelchair_spaces);
   const needs = $derived([
-    spaces.length && word('foh.wheelchair', { n: spaces.length, places: seatsIn(spaces).join(' · ') }),
-    party.companions && word('foh.companions', { n: party.companions }),
+    spaces.length && t('foh.wheelchair', { n: spaces.length, places: seatsIn(spaces).join(' · ') }),
+    party.companions && t('foh.companions', { n: party.companions }),
     party.access_needs,
   ]);
   const counts = $derived([
-    word('foh.tickets', { n: party.tickets }),
-    party.comps && word('foh.free_tickets', { n: party.comps }),
-    party.came && word('foh.arrived', { n: party.came }),
+    t('foh.tickets', { n: party.tickets }),
+    party.comps && t('foh.free_tickets', { n: party.comps }),
+    party.came && t('foh.arrived', { n: party.came }),
   ]);
   const remarks = $derived([party.reason, party.note].filter(Boolean).join(' · '));
   const isTicked = $derived(list === 'pickups' ? party.pickup === 'collected' : party.came === party.tickets);
@@ -47,10 +47,10 @@
     {#if remarks}<span class="small">{remarks}</span>{/if}
   </div>
   <div class="next">
-    {#if party.to_pay?.amount}<strong><Filled text={word('foh.to_pay')} amount={money(party.to_pay)} /></strong>{/if}
+    {#if party.to_pay?.amount}<strong><Filled text={t('foh.to_pay')} amount={money(party.to_pay)} /></strong>{/if}
     {#if party.held_until}
       {@const when = `${dayShort(party.held_until, shown.zone)}, ${time(party.held_until, shown.zone)}`}
-      <span class="small dim"><Filled text={word('foh.held')} {when} /></span>
+      <span class="small dim"><Filled text={t('foh.held')} {when} /></span>
     {/if}
     {#if list === 'pickups' && party.order}
       <TicketHandOverButton order={party.order} {name} isCollected={isTicked} {onchange} />
@@ -58,9 +58,9 @@
       <a
         class="button no-print"
         href="/admin/desk/{shown.showtime.id}?collect={party.reservation}"
-        aria-label="{word('foh.take_payment')}: {name}"
+        aria-label="{t('foh.take_payment')}: {name}"
       >
-        {word('foh.take_payment')}
+        {t('foh.take_payment')}
       </a>
     {/if}
   </div>

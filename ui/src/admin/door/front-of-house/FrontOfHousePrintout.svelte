@@ -4,7 +4,7 @@
   import { dayAndTime } from '$lib/i18n/format';
   import { whenOf } from '$admin/catalogue/blocks/showtime-scope';
   import type { Shown } from '$admin/shared/showtimes/programme';
-  import { word } from 'texts:admin-front-of-house';
+  import { t } from 'texts:admin-front-of-house';
 
   let { title, shown, children }: { title: string; shown: Shown; children: Snippet } = $props();
   const printedAt = new Date(cluster.now()).toISOString();
@@ -14,7 +14,7 @@
   <h1>{title}: {shown.event.title}</h1>
   <p>
     <strong>{whenOf(shown.showtime)}</strong>
-    <span>{word('foh.printed', { when: dayAndTime(printedAt, shown.zone) })}</span>
+    <span>{t('foh.printed', { when: dayAndTime(printedAt, shown.zone) })}</span>
   </p>
   {@render children()}
 </article>

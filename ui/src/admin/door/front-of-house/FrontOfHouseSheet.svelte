@@ -7,17 +7,16 @@
   import BlockReleaseTime from '$admin/catalogue/blocks/BlockReleaseTime.svelte';
   import { placesInBlock } from '$admin/catalogue/blocks/selection';
   import type { Shown } from '$admin/shared/showtimes/programme';
-  import { tell } from 'texts:admin';
   import FrontOfHouseExtras from './FrontOfHouseExtras.svelte';
   import { extrasOf, LISTS, listsOf } from './sheet-search';
   import FrontOfHousePartyRow from './FrontOfHousePartyRow.svelte';
-  import { word } from 'texts:admin-front-of-house';
+  import { t } from 'texts:admin+admin-front-of-house';
 
   type Props = { sheet: Schemas['FrontOfHouse']; shown: Shown; search?: string; onchange: () => Promise<void> };
   let { sheet, shown, search = '', onchange }: Props = $props();
   const ROWS_NAMED = 12;
   const lists = $derived(listsOf(sheet, search));
-  const empty = $derived(LISTS.filter((list) => !sheet[list].length).map((list) => word(`foh.${list}`)));
+  const empty = $derived(LISTS.filter((list) => !sheet[list].length).map((list) => t(`foh.${list}`)));
   const extras = $derived(extrasOf(sheet.extras, search));
   const figures = $derived([
     ['sold', sheet.places.sold],
@@ -32,14 +31,14 @@
   {#if !search}
     {#if sheet.briefing}
       <div class="note" data-briefing>
-        <h2>{tell('briefing')}</h2>
+        <h2>{t('briefing')}</h2>
         <p>{sheet.briefing}</p>
       </div>
     {/if}
     <dl class="figures">
       {#each figures as [name, count] (name)}
         <div>
-          <dt>{word(`foh.${name}`)}</dt>
+          <dt>{t(`foh.${name}`)}</dt>
           <dd data-count={name}>{count.toLocaleString(language())}</dd>
         </div>
       {/each}
@@ -48,32 +47,37 @@
   {#each lists as { list, parties } (list)}
     <section class="card" data-list={list}>
       <header>
-        <h2>{word(`foh.${list}`)}</h2>
+        <h2>{t(`foh.${list}`)}</h2>
         <span class="dim" data-left>
           {parties.filter(({ pickup }) => list !== 'pickups' || pickup !== 'collected').length}
         </span>
       </header>
       <ul class="plain todo">
-        {#each parties as party (party.order ?? party.reservation)}<FrontOfHousePartyRow {party} {list} {shown} {onchange} />{/each}
+        {#each parties as party (party.order ?? party.reservation)}<FrontOfHousePartyRow
+            {party}
+            {list}
+            {shown}
+            {onchange}
+          />{/each}
       </ul>
     </section>
   {/each}
   {#if extras.length}<FrontOfHouseExtras list={sheet.extras} {shown} {search} {onchange} />{/if}
   {#if search}
-    {#if !lists.length && !extras.length}<p class="dim" role="status">{word('foh.find.none')}</p>{/if}
+    {#if !lists.length && !extras.length}<p class="dim" role="status">{t('foh.find.none')}</p>{/if}
   {:else}
     {#if sheet.blocks.length}
       <section class="card" data-list="blocks">
         <header>
-          <h2>{word('foh.blocks')}</h2>
+          <h2>{t('foh.blocks')}</h2>
         </header>
         <ul class="plain todo">
           {#each sheet.blocks as block (block.id)}
             {@const rows = seatsIn(block.places.map(({ label }) => label))}
             <li class="columns">
-              <strong>{block.reason || tell('house.no.reason')}</strong>
+              <strong>{block.reason || t('house.no.reason')}</strong>
               <span>
-                {word('foh.seats', { n: placesInBlock(block) })}{rows.length ? ': ' : ''}
+                {t('foh.seats', { n: placesInBlock(block) })}{rows.length ? ': ' : ''}
                 <Exact text={rows.slice(0, ROWS_NAMED).join(' · ') + (rows.length > ROWS_NAMED ? ' …' : '')} />
               </span>
               <span><BlockReleaseTime {block} zone={shown.zone} /></span>
@@ -82,7 +86,7 @@
         </ul>
       </section>
     {/if}
-    {#if empty.length}<p class="small dim">{word('foh.empty', { lists: empty.join(' · ') })}</p>{/if}
+    {#if empty.length}<p class="small dim">{t('foh.empty', { lists: empty.join(' · ') })}</p>{/if}
   {/if}
 </div>
 

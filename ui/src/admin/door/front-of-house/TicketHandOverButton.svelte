@@ -5,12 +5,12 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
   import { setPickup } from './pickup';
-  import { word } from 'texts:admin-front-of-house';
+  import { t } from 'texts:admin-front-of-house';
 
   type Props = { order: string; name: string; isCollected: boolean; onchange: (order: Schemas['Order']) => unknown };
   let { order, name, isCollected, onchange }: Props = $props();
   const work = new Work();
-  const label = $derived(word(isCollected ? 'pickup.undo' : 'pickup.hand_over'));
+  const label = $derived(t(isCollected ? 'pickup.undo' : 'pickup.hand_over'));
 
   function toggle({ detail: clicks }: MouseEvent): void {
     // The second click of a double click would undo the first.
@@ -20,7 +20,7 @@
 </script>
 
 <div class="row">
-  {#if isCollected}<span class="tag ok">{word('pickup.collected')}</span>{/if}
+  {#if isCollected}<span class="tag ok">{t('pickup.collected')}</span>{/if}
   {#if may('sell')}
     <button
       class="button no-print"

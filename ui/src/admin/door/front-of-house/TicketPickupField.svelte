@@ -6,7 +6,7 @@
   import { may } from '$admin/shared/session/session.svelte';
   import TicketHandOverButton from './TicketHandOverButton.svelte';
   import { setPickup } from './pickup';
-  import { word } from 'texts:admin-front-of-house';
+  import { t } from 'texts:admin-front-of-house';
 
   type Props = { order: Schemas['Order']; offersHandOver?: boolean; onchange: (order: Schemas['Order']) => void };
   let { order, offersHandOver = true, onchange }: Props = $props();
@@ -28,7 +28,7 @@
         disabled={!may('sell') || order.pickup === 'collected'}
         onchange={({ currentTarget }) => leave(currentTarget)}
       />
-      {word('pickup.leave')}
+      {t('pickup.leave')}
     </label>
     {#if order.pickup && offersHandOver}
       {@const name = order.buyer.name || order.booking_reference}

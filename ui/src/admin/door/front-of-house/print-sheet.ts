@@ -5,4 +5,4 @@ import FrontOfHousePrintout from './FrontOfHousePrintout.svelte';
 
 /** Prints a list about one performance on A4, whatever paper this device uses for tickets. */
 export const printSheet = (title: string, shown: Shown, children: Snippet): Promise<void> =>
-  printOut(Paper, { title, shown, children }, { ...printer(), paper: 'a4' });
+  printOut(FrontOfHousePrintout, { title, shown, children }, { ...printer(), paper: 'a4' });

@@ -5,7 +5,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import type { OfflineDoor } from './offline-door.svelte';
   import { american, readings } from './scanned';
-  import { tell } from 'texts:admin';
+  import { t } from 'texts:admin';
   import { accessName } from './access-label';
   import { searchIn } from './search';
   import SeatLabel from './SeatLabel.svelte';
@@ -38,7 +38,7 @@
 
 <form role="search" {onsubmit}>
   <label class="field">
-    <span>{tell('door.find')}</span>
+    <span>{t('door.find')}</span>
     <input
       type="search"
       autocomplete="off"
@@ -50,10 +50,10 @@
     />
   </label>
   <p class="small dim" role="status">
-    {#if found}{tell(!door.ready ? 'door.find.no_list' : found.length ? 'door.find.count' : 'door.find.none', {
+    {#if found}{t(!door.ready ? 'door.find.no_list' : found.length ? 'door.find.count' : 'door.find.none', {
         n: found.length,
       })}{/if}
-    {#if found && door.isOver}{tell('door.find.over')}{/if}
+    {#if found && door.isOver}{t('door.find.over')}{/if}
   </p>
   <ul class="plain">
     {#each found?.slice(0, most) ?? [] as one (one.ticket)}
@@ -67,16 +67,16 @@
           <span class="small dim"><SeatLabel label={one.number} /></span>
         </span>
         {#if inside === (way === 'in')}<span class="tag" class:ok={inside}>
-            {tell(inside ? 'door.who.inside' : 'verdict.not_inside')}
+            {t(inside ? 'door.who.inside' : 'verdict.not_inside')}
           </span>
         {:else}<button class="button" type="button" aria-describedby="found-{one.ticket}" onclick={() => onpass(one)}>
-            {tell(`door.let.${way}`)}
+            {t(`door.let.${way}`)}
           </button>{/if}
       </li>
     {/each}
   </ul>
   {#if found && found.length > most}<button class="button" type="button" onclick={() => (most *= 2)}>
-      {tell('door.find.more')}
+      {t('door.find.more')}
     </button>{/if}
 </form>
 

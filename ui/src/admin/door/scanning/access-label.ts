@@ -1,9 +1,9 @@
-import { tell } from 'texts:admin';
+import { t } from 'texts:admin';
 
 /** "Wheelchair space", "Companion seat" or nothing. */
 export const accessName = (attributes: string[] = []): string =>
   attributes.includes('wheelchair')
-    ? tell('door.wheelchair')
+    ? t('door.wheelchair')
     : attributes.includes('companion')
-      ? tell('door.companion')
+      ? t('door.companion')
       : '';

@@ -8,10 +8,9 @@
   import { Work } from '$lib/components/work.svelte';
   import { calendarDay } from '$admin/kit/money/format';
   import Confirm from '$admin/kit/Confirm.svelte';
-  import { word as correctionWord } from 'texts:admin-corrections';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { signedAmount } from './credit-lists';
-  import { word } from 'texts:admin-bank';
+  import { t } from 'texts:admin-bank+admin-corrections';
 
   type Credit = Schemas['BankCredit'];
   type Props = {
@@ -42,8 +41,8 @@
 </script>
 
 <Confirm
-  title={word(`bank.correct.${wording}.title`)}
-  does={word(`bank.correct.${wording}.do`)}
+  title={t(`bank.correct.${wording}.title`)}
+  does={t(`bank.correct.${wording}.do`)}
   busy={work.busy}
   ready={!!reason.trim()}
   onyes={submit}
@@ -53,35 +52,32 @@
     <Exact text={[money(signedAmount(credit)), calendarDay(credit.booked), credit.payer].filter(Boolean).join(' · ')} />
   </p>
   {#if isTakenBack && wording === 'unassign'}
-    <p>{word('bank.correct.unassign.taken_back')}</p>
+    <p>{t('bank.correct.unassign.taken_back')}</p>
   {:else}
-    <p><Filled text={word(`bank.correct.${wording}.more`)} amount={money(amount)} /></p>
+    <p><Filled text={t(`bank.correct.${wording}.more`)} amount={money(amount)} /></p>
   {/if}
   <label class="field">
-    <span>{correctionWord('correct.reason')}</span>
+    <span>{t('correct.reason')}</span>
     <input required maxlength="200" autocomplete="off" bind:value={reason} />
   </label>
   {#if effects.length}
-    <strong>{correctionWord('correct.effect')}</strong>
+    <strong>{t('correct.effect')}</strong>
     <dl data-effect>
       {#each effects as { order, booking_reference: reference, buyer, unpaid } (order)}
         <div>
-          <dt>{buyer ? word('bank.order.of', { name: buyer }) : reference}</dt>
+          <dt>{buyer ? t('bank.order.of', { name: buyer }) : reference}</dt>
           <dd class="strong">
-            <Filled
-              text={correctionWord(unpaid.amount ? 'correct.to_pay' : 'correct.settled')}
-              amount={money(unpaid)}
-            />
+            <Filled text={t(unpaid.amount ? 'correct.to_pay' : 'correct.settled')} amount={money(unpaid)} />
           </dd>
         </div>
       {/each}
     </dl>
     {#if effects.some(({ issued, unpaid }) => issued && unpaid.amount)}
-      <p>{word('bank.correct.issued')}</p>
-      <p>{word('bank.correct.reminded')}</p>
+      <p>{t('bank.correct.issued')}</p>
+      <p>{t('bank.correct.reminded')}</p>
     {/if}
   {/if}
-  <p class="small dim">{amount.amount ? correctionWord('correct.kept') : word('bank.correct.logged')}</p>
+  <p class="small dim">{amount.amount ? t('correct.kept') : t('bank.correct.logged')}</p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>
 

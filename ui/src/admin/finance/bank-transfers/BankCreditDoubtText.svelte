@@ -3,14 +3,14 @@
   import type { Schemas } from '$lib/api/client';
   import Filled from '$lib/components/Filled.svelte';
   import { calendarDay } from '$admin/kit/money/format';
-  import { word } from 'texts:admin-bank';
+  import { t } from 'texts:admin-bank';
 
   let { line }: { line: Pick<Schemas['BankCredit'], 'doubt' | 'reverses'> } = $props();
 </script>
 
 {#if line.reverses}
   {@const names = line.reverses.orders.map((order) => order.buyer || order.booking_reference).join(', ')}
-  <Filled text={word('bank.doubt.reversal.assigned')} day={calendarDay(line.reverses.booked)} {names} />
+  <Filled text={t('bank.doubt.reversal.assigned')} day={calendarDay(line.reverses.booked)} {names} />
 {:else if line.doubt}
-  {word(`bank.doubt.${line.doubt}.more`)}
+  {t(`bank.doubt.${line.doubt}.more`)}
 {/if}

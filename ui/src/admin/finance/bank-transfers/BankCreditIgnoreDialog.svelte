@@ -10,7 +10,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { signedAmount, totals } from './credit-lists';
   import ReversalIgnoreWarning from './ReversalIgnoreWarning.svelte';
-  import { word } from 'texts:admin-bank';
+  import { t } from 'texts:admin-bank';
 
   /** `onclose` is told how many credits were ignored, which is fewer than all after a refusal or "Go back". */
   let { credits, onclose }: { credits: Schemas['BankCredit'][]; onclose: (ignored: number) => void } = $props();
@@ -41,14 +41,14 @@
 </script>
 
 <Confirm
-  title={word('bank.ignore.several.title', { n: credits.length })}
-  does={word('bank.ignore.do')}
+  title={t('bank.ignore.several.title', { n: credits.length })}
+  does={t('bank.ignore.do')}
   amount={totals(credits.slice(ignored))}
   busy={work.busy}
   onyes={submit}
   onno={stop}
 >
-  <p>{word('bank.ignore.more')}</p>
+  <p>{t('bank.ignore.more')}</p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, also by keyboard) -->
   <ul class="plain" tabindex="0" aria-labelledby="confirm-title">
     {#each credits as credit (credit.id)}
@@ -65,7 +65,7 @@
   {#if work.busy || ignored}
     <p class="row">
       <progress aria-labelledby="bank-ignored" max={credits.length} value={ignored}></progress>
-      <span id="bank-ignored">{word('bank.ignore.several.done', { n: ignored })}</span>
+      <span id="bank-ignored">{t('bank.ignore.several.done', { n: ignored })}</span>
     </p>
   {/if}
   {#if work.problem}<Refusal problem={work.problem} />{/if}

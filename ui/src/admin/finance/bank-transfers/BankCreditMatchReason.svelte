@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import Filled from '$lib/components/Filled.svelte';
-  import { word } from 'texts:admin-bank';
+  import { t } from 'texts:admin-bank';
 
   let { suggestion }: { suggestion: Schemas['BankCreditSuggestion'] } = $props();
   const { booking_reference: reference, buyer, invoice, recorded } = $derived(suggestion);
@@ -10,8 +10,8 @@
 </script>
 
 <span class="small dim" data-suggestion>
-  <Filled text={word(`bank.suggestion.${reason}`)} name={buyer || reference} number={invoice ?? reference} />
-  {#if suggestion.nothing_due}{word('bank.suggestion.nothing_due')}{/if}
+  <Filled text={t(`bank.suggestion.${reason}`)} name={buyer || reference} number={invoice ?? reference} />
+  {#if suggestion.nothing_due}{t('bank.suggestion.nothing_due')}{/if}
 </span>
 
 <style>

@@ -9,7 +9,7 @@
   import { calendarDay } from '$admin/kit/money/format';
   import Confirm from '$admin/kit/Confirm.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { word } from 'texts:admin-bank';
+  import { t } from 'texts:admin-bank';
 
   type Credit = Schemas['BankCredit'];
   type Question = Schemas['BankCreditQuestion'];
@@ -54,11 +54,11 @@
 
 {#snippet side(title: string, record: Credit | Question)}
   <section>
-    <h3>{title}<span class="small dim">{word(record.by_hand ? 'bank.by_hand' : 'bank.question.listed')}</span></h3>
+    <h3>{title}<span class="small dim">{t(record.by_hand ? 'bank.by_hand' : 'bank.question.listed')}</span></h3>
     <dl>
       {#each fieldsOf(record) as [label, value] (label)}
         <div>
-          <dt class="small dim">{word(label)}</dt>
+          <dt class="small dim">{t(label)}</dt>
           <dd class:strong={label === 'bank.amount'}><Exact text={value || '–'} /></dd>
         </div>
       {/each}
@@ -67,16 +67,16 @@
 {/snippet}
 
 <Confirm
-  title={word(isBatchSum ? 'bank.question.batch' : 'bank.question')}
-  does={word('bank.question.do')}
+  title={t(isBatchSum ? 'bank.question.batch' : 'bank.question')}
+  does={t('bank.question.do')}
   busy={work.busy}
   ready={!!answer}
   onyes={submit}
   {onno}
 >
   <div class="records">
-    {@render side(word(isBatchSum ? 'bank.question.batch.part' : 'bank.question.earlier'), question)}
-    {@render side(word('bank.question.this'), credit)}
+    {@render side(t(isBatchSum ? 'bank.question.batch.part' : 'bank.question.earlier'), question)}
+    {@render side(t('bank.question.this'), credit)}
   </div>
   <div role="radiogroup" aria-labelledby="confirm-title">
     {#each answers as one (one)}
@@ -84,10 +84,10 @@
       <label class="check">
         <input type="radio" name="answer" value={one} bind:group={answer} />
         <span>
-          <strong>{word(`bank.answer.${wording}`)}</strong><br />
+          <strong>{t(`bank.answer.${wording}`)}</strong><br />
           <span class="small dim">
             <Filled
-              text={word(one === 'same' && isMistyped ? 'bank.answer.same.mistyped' : `bank.answer.${wording}.more`)}
+              text={t(one === 'same' && isMistyped ? 'bank.answer.same.mistyped' : `bank.answer.${wording}.more`)}
               amount={money(credit.amount)}
               other={money(question.amount)}
             />

@@ -3,7 +3,7 @@
   import type { Schemas } from '$lib/api/client';
   import Exact from '$lib/components/Exact.svelte';
   import { isComplete, type Role, ROLES, withRole } from './columns';
-  import { word } from 'texts:admin-bank';
+  import { t } from 'texts:admin-bank';
 
   type Props = {
     columns: Schemas['BankColumns'];
@@ -18,11 +18,11 @@
 </script>
 
 <div class="stack" role="group" aria-labelledby="bank-columns">
-  <p><strong id="bank-columns">{word('bank.columns')}</strong><br />{word('bank.columns.more')}</p>
+  <p><strong id="bank-columns">{t('bank.columns')}</strong><br />{t('bank.columns.more')}</p>
   <div class="fields">
     {#each columns.columns as { name, samples }, index (index)}
       <div class="field">
-        <label for="bank-column-{index}"><Exact text={name || word('bank.column', { number: index + 1 })} /></label>
+        <label for="bank-column-{index}"><Exact text={name || t('bank.column', { number: index + 1 })} /></label>
         <select
           id="bank-column-{index}"
           aria-describedby="bank-samples-{index}"
@@ -31,13 +31,13 @@
             onchange(withRole(roles, index, currentTarget.value as Role));
           }}
         >
-          {#each ROLES as role (role)}<option value={role}>{word(`bank.role.${role}`)}</option>{/each}
+          {#each ROLES as role (role)}<option value={role}>{t(`bank.role.${role}`)}</option>{/each}
         </select>
         <span id="bank-samples-{index}" class="hint"><Exact text={samples.join(' · ')} /></span>
       </div>
     {/each}
   </div>
-  {#if !isComplete(roles)}<div class="note warn" role="status"><p>{word('bank.columns.incomplete')}</p></div>{/if}
+  {#if !isComplete(roles)}<div class="note warn" role="status"><p>{t('bank.columns.incomplete')}</p></div>{/if}
   <p class="row">
     <button
       class="button main"
@@ -47,9 +47,9 @@
         onsave(roles);
       }}
     >
-      {word('bank.columns.save')}
+      {t('bank.columns.save')}
     </button>
-    <button class="button" type="button" onclick={ondiscard}>{word('bank.columns.discard')}</button>
+    <button class="button" type="button" onclick={ondiscard}>{t('bank.columns.discard')}</button>
     {#if columns.saved}
       <button
         class="button stop"
@@ -58,7 +58,7 @@
           onsave([]);
         }}
       >
-        {word('bank.columns.remove')}
+        {t('bank.columns.remove')}
       </button>
     {/if}
   </p>

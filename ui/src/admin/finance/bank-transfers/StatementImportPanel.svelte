@@ -6,7 +6,7 @@
   import StatementImportSummary from './StatementImportSummary.svelte';
   import { statementQueue } from './statement-queue.svelte';
   import StatementPreview from './StatementPreview.svelte';
-  import { word } from 'texts:admin-bank';
+  import { t } from 'texts:admin-bank';
 
   /** `currency` is that of the bank account. */
   let { currency }: { currency: string } = $props();
@@ -37,7 +37,7 @@
 
 <svelte:window ondragover={drag} ondragleave={drag} ondrop={drag} />
 <section class="card" class:over={isDraggedOver} aria-labelledby="bank-import">
-  <header><h2 id="bank-import">{word('bank.import')}</h2></header>
+  <header><h2 id="bank-import">{t('bank.import')}</h2></header>
   <div class="in">
     <div class="row">
       <label class="button" class:main={!queue.files.length}>
@@ -53,15 +53,15 @@
             choose([...(currentTarget.files ?? [])]);
             currentTarget.value = '';
           }}
-        />{word('bank.import.choose')}
+        />{t('bank.import.choose')}
       </label>
-      <span id="bank-formats" class="dim">{word('bank.import.more')}</span>
+      <span id="bank-formats" class="dim">{t('bank.import.more')}</span>
     </div>
     <div role="status">
       {#each finished as { name, result }, n (n)}
         <div class="outcome stack" data-imported>
           <h3><Exact text={name} /></h3>
-          {#if result}<StatementImportSummary summary={result} />{:else}<p>{word('bank.import.cancelled')}</p>{/if}
+          {#if result}<StatementImportSummary summary={result} />{:else}<p>{t('bank.import.cancelled')}</p>{/if}
         </div>
       {/each}
     </div>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { calendarDay } from '$admin/kit/money/format';
-  import { word } from 'texts:admin-bank';
+  import { t } from 'texts:admin-bank';
 
   type Warning = Schemas['BankWarning'];
   let { summary, isPreview = false }: { summary: Schemas['BankImport']; isPreview?: boolean } = $props();
@@ -41,45 +41,45 @@
     if (kind === 'unlikely_date') text = calendarDay(text);
     // Only the server's sentence says why a file was skipped.
     if (kind === 'skipped_file') return message;
-    return word(`bank.warning.${kind}`, { number: number ?? '', text: text || '–' });
+    return t(`bank.warning.${kind}`, { number: number ?? '', text: text || '–' });
   }
 </script>
 
 {#snippet rest(n: number)}
-  {#if n > 0}<li>{word('bank.import.rest', { n })}</li>{/if}
+  {#if n > 0}<li>{t('bank.import.rest', { n })}</li>{/if}
 {/snippet}
 
 {#if otherAccounts.length}
   <div class="note bad" data-other-account>
     {#each otherAccounts as warning, n (n)}<p><strong>{describe(warning)}</strong></p>{/each}
-    {#if isPreview}<p>{word('bank.preview.other_account')}</p>{/if}
+    {#if isPreview}<p>{t('bank.preview.other_account')}</p>{/if}
   </div>
 {/if}
 <p>
   <strong>
     {#if added}
-      {word(isPreview ? 'bank.preview.new' : 'bank.import.new', { n: added })}
+      {t(isPreview ? 'bank.preview.new' : 'bank.import.new', { n: added })}
     {:else}
-      {word(summary.credits ? 'bank.import.again' : 'bank.import.empty')}
+      {t(summary.credits ? 'bank.import.again' : 'bank.import.empty')}
     {/if}
   </strong>
-  {#if isPreview && !added && !otherAccounts.length}{word('bank.preview.reach')}{/if}
+  {#if isPreview && !added && !otherAccounts.length}{t('bank.preview.reach')}{/if}
 </p>
 {#if counts.some(([, n]) => n)}
   <ul class="plain counts">
     {#each counts.filter(([, n]) => n) as [name, n, tone] (name)}
       <li>
         <span class="sign" class:ok={tone === 'ok'} class:warn={tone === 'warn'} aria-hidden="true">{SIGNS[tone]}</span>
-        {word(`bank.import.${name}`, { n })}
+        {t(`bank.import.${name}`, { n })}
       </li>
     {/each}
   </ul>
 {/if}
 {#if summary.unreadable_count}
   <div class="note warn">
-    <p><strong>{word('bank.import.unreadable', { n: summary.unreadable_count })}</strong></p>
+    <p><strong>{t('bank.import.unreadable', { n: summary.unreadable_count })}</strong></p>
     <ul class="plain">
-      {#each summary.unreadable as { line, why }, n (n)}<li>{word('bank.import.line', { line, why })}</li>{/each}
+      {#each summary.unreadable as { line, why }, n (n)}<li>{t('bank.import.line', { line, why })}</li>{/each}
       {@render rest(summary.unreadable_count - summary.unreadable.length)}
     </ul>
   </div>
@@ -91,7 +91,7 @@
 {/if}
 {#if unused.length}
   <details open={isPreview && unused.length <= OPEN_UP_TO}>
-    <summary>{word('bank.warnings', { n: summary.warning_count - risky.length })}</summary>
+    <summary>{t('bank.warnings', { n: summary.warning_count - risky.length })}</summary>
     <ul class="plain dim">
       {#each unused as warning, n (n)}<li>{describe(warning)}</li>{/each}
       {@render rest(summary.warning_count - summary.warnings.length)}

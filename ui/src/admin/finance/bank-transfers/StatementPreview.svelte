@@ -13,7 +13,7 @@
   import { totals } from './credit-lists';
   import StatementPreviewTable from './StatementPreviewTable.svelte';
   import { importStatement, MEGABYTES_MAX, previewStatement } from './statements';
-  import { word } from 'texts:admin-bank';
+  import { t } from 'texts:admin-bank';
 
   type Props = {
     file: File;
@@ -92,17 +92,17 @@
 
 <div class="in stack preview" data-preview aria-busy={isBusy}>
   <div>
-    <h3 tabindex="-1" bind:this={heading}><Filled text={word('bank.preview')} name={file.name} /></h3>
+    <h3 tabindex="-1" bind:this={heading}><Filled text={t('bank.preview')} name={file.name} /></h3>
     <p class="dim">
-      {#if !work.problem}{word('bank.preview.more')}{/if}
-      {#if waiting}{word('bank.preview.waiting', { n: waiting })}{/if}
+      {#if !work.problem}{t('bank.preview.more')}{/if}
+      {#if waiting}{t('bank.preview.waiting', { n: waiting })}{/if}
     </p>
   </div>
   {#if isTooLarge}
-    <div class="note bad" role="alert"><p>{word('bank.import.large', { n: MEGABYTES_MAX })}</p></div>
+    <div class="note bad" role="alert"><p>{t('bank.import.large', { n: MEGABYTES_MAX })}</p></div>
   {:else if problem?.status === 422}
     <div class="note bad" role="alert">
-      <p><strong>{word('bank.import.refused')}</strong><br />{toldStaff(problem)}</p>
+      <p><strong>{t('bank.import.refused')}</strong><br />{toldStaff(problem)}</p>
     </div>
   {:else if problem}
     <Refusal {problem} retry={() => load(draft)} />
@@ -120,17 +120,17 @@
   {/if}
   {#if isCurrent && preview?.refusal}
     <div class="note bad" role="alert">
-      <p><strong>{word('bank.columns.refused')}</strong><br />{preview.refusal}</p>
+      <p><strong>{t('bank.columns.refused')}</strong><br />{preview.refusal}</p>
     </div>
   {/if}
   {#if draft && readsNothing}
-    <div class="note bad" role="alert"><p>{word('bank.columns.refused')}</p></div>
+    <div class="note bad" role="alert"><p>{t('bank.columns.refused')}</p></div>
   {/if}
   {#if preview && summary}
     <div class="stack summary" role="status"><StatementImportSummary {summary} isPreview /></div>
     {#if foreign.length}
       <div class="note warn" data-currency>
-        <p><Filled text={word('bank.preview.currency')} amount={totals(foreign)} {currency} /></p>
+        <p><Filled text={t('bank.preview.currency')} amount={totals(foreign)} {currency} /></p>
       </div>
     {/if}
   {/if}
@@ -139,10 +139,10 @@
     {#if summary && !draft}
       <!-- Not `disabled`: the focus would be lost while the file is sent. -->
       <button class="button main" type="button" aria-disabled={isBusy} onclick={submit}>
-        {added ? word('bank.preview.import.new', { n: added }) : word('bank.preview.import')}
+        {added ? t('bank.preview.import.new', { n: added }) : t('bank.preview.import')}
       </button>
       {#if preview?.columns}
-        <button class="button" type="button" disabled={isBusy} onclick={edit}>{word('bank.columns.edit')}</button>
+        <button class="button" type="button" disabled={isBusy} onclick={edit}>{t('bank.columns.edit')}</button>
       {/if}
     {/if}
     <button
@@ -153,7 +153,7 @@
         onfinish();
       }}
     >
-      {word('bank.preview.cancel')}
+      {t('bank.preview.cancel')}
     </button>
     {#if progress !== undefined}
       {#if progress < 1}
@@ -162,12 +162,12 @@
         <progress aria-labelledby="bank-progress"></progress>
       {/if}
       <span id="bank-progress" class="dim">
-        <Filled text={word(progress < 1 ? 'bank.import.sending' : 'bank.import.matching')} name={file.name} />
+        <Filled text={t(progress < 1 ? 'bank.import.sending' : 'bank.import.matching')} name={file.name} />
       </span>
     {:else if draft}
-      <span class="dim">{word('bank.columns.first')}</span>
+      <span class="dim">{t('bank.columns.first')}</span>
     {:else if preview?.columns?.saved}
-      <span class="dim">{word('bank.columns.saved')}</span>
+      <span class="dim">{t('bank.columns.saved')}</span>
     {/if}
   </p>
   {#if summary && preview?.lines.length}<StatementPreviewTable lines={preview.lines} total={summary.credits} />{/if}

@@ -9,7 +9,7 @@
   import { signedAmount, totals } from './credit-lists';
   import BankCreditMatchReason from './BankCreditMatchReason.svelte';
   import { TONES } from './state-colours';
-  import { word } from 'texts:admin-bank';
+  import { t } from 'texts:admin-bank';
 
   /** `total` counts the file's credits, of which a preview lists only so many. */
   let { lines, total }: { lines: Schemas['BankPreviewLine'][]; total: number } = $props();
@@ -22,18 +22,18 @@
   <table class="list-table cards">
     <thead>
       <tr>
-        <th scope="col">{word('bank.preview.line')}</th>
-        <th scope="col">{word('bank.booked')}</th>
-        <th scope="col" class="n">{word('bank.amount')}</th>
-        <th scope="col">{word('bank.payer')}</th>
-        <th scope="col">{word('bank.preview.outcome')}</th>
+        <th scope="col">{t('bank.preview.line')}</th>
+        <th scope="col">{t('bank.booked')}</th>
+        <th scope="col" class="n">{t('bank.amount')}</th>
+        <th scope="col">{t('bank.payer')}</th>
+        <th scope="col">{t('bank.preview.outcome')}</th>
       </tr>
     </thead>
     <tbody>
       {#each shown as line, n (n)}
         {@const doubt = line.outcome === 'unmatched' || line.outcome === 'uncertain' ? line.doubt : undefined}
         <tr data-outcome={line.outcome}>
-          <td class="dim nowrap" data-name={word('bank.preview.line')}>{line.line}</td>
+          <td class="dim nowrap" data-name={t('bank.preview.line')}>{line.line}</td>
           <td class="nowrap"><Exact text={calendarDay(line.booked)} /></td>
           <td class="n strong"><Exact text={money(signedAmount(line))} /></td>
           <th scope="row" class="whole">
@@ -41,11 +41,11 @@
           </th>
           <td class="whole">
             <span class="tag {TONES[line.outcome] ?? ''}">
-              {word(doubt ? `bank.doubt.${doubt}` : `bank.will.${line.outcome}`)}
+              {t(doubt ? `bank.doubt.${doubt}` : `bank.will.${line.outcome}`)}
             </span>
             {line.orders
               .map(({ booking_reference: reference, buyer }) =>
-                buyer ? word('bank.order.of', { name: buyer }) : reference,
+                buyer ? t('bank.order.of', { name: buyer }) : reference,
               )
               .join(', ')}
             {#if doubt}<span class="small dim text"><BankCreditDoubtText {line} /></span>{/if}
@@ -57,11 +57,11 @@
   </table>
   <footer class="row">
     {#if lines.length === total}<strong>
-        <Filled text={word('bank.preview.total')} amount={totals(lines)} />
+        <Filled text={t('bank.preview.total')} amount={totals(lines)} />
       </strong>{/if}
-    {#if shown.length < total}<span class="dim">{word('bank.preview.shown', { shown: shown.length, total })}</span>{/if}
+    {#if shown.length < total}<span class="dim">{t('bank.preview.shown', { shown: shown.length, total })}</span>{/if}
     {#if shown.length < lines.length}
-      <button class="button" type="button" onclick={() => (showsAll = true)}>{word('bank.preview.rest')}</button>
+      <button class="button" type="button" onclick={() => (showsAll = true)}>{t('bank.preview.rest')}</button>
     {/if}
   </footer>
 </div>

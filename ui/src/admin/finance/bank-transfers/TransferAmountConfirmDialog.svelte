@@ -4,7 +4,7 @@
   import { money } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
-  import { word } from 'texts:admin-bank';
+  import { t } from 'texts:admin-bank';
 
   type Credit = Schemas['BankCredit'];
   type Props = { credit: Credit; ondone: (credit: Credit) => void; onrefused: () => void; onno: () => void };
@@ -17,12 +17,12 @@
 </script>
 
 <ActionDialog
-  title={word('bank.confirm.title')}
-  does={word('bank.confirm.do')}
+  title={t('bank.confirm.title')}
+  does={t('bank.confirm.do')}
   amount={money(credit.amount)}
   run={submit}
   {onrefused}
   {onno}
 >
-  <p><Filled text={word('bank.confirm.more')} amount={money(credit.amount)} rest={money(credit.rest)} /></p>
+  <p><Filled text={t('bank.confirm.more')} amount={money(credit.amount)} rest={money(credit.rest)} /></p>
 </ActionDialog>

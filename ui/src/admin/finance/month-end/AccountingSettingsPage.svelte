@@ -9,7 +9,7 @@
   import Head from '$admin/shared/navigation/Head.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { rereadZone } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-month';
+  import { t } from 'texts:admin-month';
 
   type Settings = Schemas['AccountingSettings'];
   const MONTHS = Array.from({ length: 12 }, (_, nth) => nth + 1);
@@ -52,28 +52,28 @@
   const accountName = (name: string) => sayIf(`month.account.${name.replace('_other', '-other')}`) ?? name;
 </script>
 
-<Head title={word('month.settings')} back={{ href: '/admin/month', name: word('month') }} />
+<Head title={t('month.settings')} back={{ href: '/admin/month', name: t('month') }} />
 {#if work.problem}<Refusal problem={work.problem} retry={settings ? undefined : load} />{/if}
 {#if settings}
   <form class="stack" onsubmit={submit} oninput={() => (isSaved = false)}>
     <section class="card" aria-labelledby="month-general">
-      <header><h2 id="month-general">{word('month.settings.general')}</h2></header>
+      <header><h2 id="month-general">{t('month.settings.general')}</h2></header>
       <div class="in stack">
         <div class="fields">
           <label class="field">
-            <span>{word('month.zone')}</span>
+            <span>{t('month.zone')}</span>
             <select bind:value={settings.time_zone}>
               {#each zones as zone (zone)}<option value={zone}>{zone.replaceAll('_', ' ')}</option>{/each}
             </select>
-            <span class="hint">{word('month.zone.hint')}</span>
+            <span class="hint">{t('month.zone.hint')}</span>
           </label>
         </div>
-        <label class="check"><input type="checkbox" bind:checked={isTaxedWhenSold} /> {word('month.gifts')}</label>
-        <p class="small dim">{word('month.gifts.hint')}</p>
+        <label class="check"><input type="checkbox" bind:checked={isTaxedWhenSold} /> {t('month.gifts')}</label>
+        <p class="small dim">{t('month.gifts.hint')}</p>
         {#if isTaxedWhenSold}
           <div class="fields">
             <label class="field">
-              <span>{word('month.gifts.rate')}</span>
+              <span>{t('month.gifts.rate')}</span>
               <input type="number" required min="0" max="100" step="0.01" bind:value={percent} />
             </label>
           </div>
@@ -85,31 +85,31 @@
       <div class="in stack">
         <div class="fields">
           <label class="field">
-            <span>{word('month.datev.adviser')}</span>
+            <span>{t('month.datev.adviser')}</span>
             <input type="number" min="1001" max="9999999" bind:value={settings.datev.adviser} />
           </label>
           <label class="field">
-            <span>{word('month.datev.client')}</span>
+            <span>{t('month.datev.client')}</span>
             <input type="number" min="1" max="99999" bind:value={settings.datev.client} />
           </label>
           <label class="field">
-            <span>{word('month.datev.chart')}</span>
+            <span>{t('month.datev.chart')}</span>
             <select bind:value={settings.datev.chart}>
               <option value="skr03">SKR03</option><option value="skr04">SKR04</option>
             </select>
           </label>
           <label class="field">
-            <span>{word('month.datev.year')}</span>
+            <span>{t('month.datev.year')}</span>
             <select bind:value={settings.datev.first_month}>
               {#each MONTHS as month (month)}<option value={month}>{nameOf(month)}</option>{/each}
             </select>
           </label>
           <label class="field">
-            <span>{word('month.datev.length')}</span>
+            <span>{t('month.datev.length')}</span>
             <input type="number" required min="4" max="8" bind:value={settings.datev.account_length} />
           </label>
         </div>
-        <p class="small dim">{word('month.datev.accounts')}</p>
+        <p class="small dim">{t('month.datev.accounts')}</p>
         <div class="fields">
           {#each Object.entries(settings.datev.standard_accounts ?? {}).sort(([, a], [, b]) => a - b) as [name, standard] (name)}
             <label class="field">
@@ -122,7 +122,7 @@
     </section>
     <p class="row">
       <button class="button main" disabled={work.busy}>{shared('books.save')}</button>
-      <span class="dim" role="status">{isSaved ? word('month.saved') : ''}</span>
+      <span class="dim" role="status">{isSaved ? t('month.saved') : ''}</span>
     </p>
   </form>
 {:else if !work.problem}

@@ -4,13 +4,13 @@
   import { lastDay, type Month, reportUrl, type Section } from './months';
   import { dayName } from './month-names';
   import TableCard from './TableCard.svelte';
-  import { word } from 'texts:admin-month';
+  import { t } from 'texts:admin-month';
 
   let { month, section, suffix }: { month: Month; section: Section; suffix: string } = $props();
   const labels = $derived([
     dayName(`${month.month}-01`),
-    word('month.added'),
-    word('month.released'),
+    t('month.added'),
+    t('month.released'),
     dayName(lastDay(month.month)),
   ]);
   const accounts = $derived([
@@ -21,10 +21,10 @@
   ] as const);
 </script>
 
-<TableCard title={word('month.balances') + suffix} hint={word('month.balances.about')}>
+<TableCard title={t('month.balances') + suffix} hint={t('month.balances.about')}>
   <thead>
     <tr>
-      <th scope="col">{word('month.account')}</th>
+      <th scope="col">{t('month.account')}</th>
       {#each labels as label, nth (nth)}<th scope="col" class="n">{label}</th>{/each}
     </tr>
   </thead>
@@ -32,7 +32,7 @@
     {#each accounts as [account, href] (account)}
       {@const { opening, added, released, closing } = section[account]}
       <tr data-balance={account}>
-        <th scope="row"><a {href}>{word(`month.balance.${account}`)}</a></th>
+        <th scope="row"><a {href}>{t(`month.balance.${account}`)}</a></th>
         <AmountCells {labels} values={[opening, added, -released, closing]} currency={section.currency} />
       </tr>
     {/each}

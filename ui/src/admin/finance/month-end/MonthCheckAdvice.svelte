@@ -3,27 +3,27 @@
   import { addMonths, type Check, type Month } from './months';
   import UnconfirmedTransferList from './UnconfirmedTransferList.svelte';
   import { may, role } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-month';
+  import { t } from 'texts:admin-month';
 
   let { month, kind }: { month: Month; kind: Check['kind'] } = $props();
   const links: Partial<Record<Check['kind'], [href: string, label: string]>> = $derived({
-    order: [`/admin/month/${month.next_to_close ?? addMonths(month.month, -1)}`, word('month.check.open')],
-    tills: ['/admin/till', word('month.check.open')],
-    credits: ['/admin/bank', word('month.check.open')],
-    lost_sales: ['/admin/lost-sales', word('month.check.open')],
-    ...(may('manage') && { example: ['/admin', word('month.check.open')] }),
+    order: [`/admin/month/${month.next_to_close ?? addMonths(month.month, -1)}`, t('month.check.open')],
+    tills: ['/admin/till', t('month.check.open')],
+    credits: ['/admin/bank', t('month.check.open')],
+    lost_sales: ['/admin/lost-sales', t('month.check.open')],
+    ...(may('manage') && { example: ['/admin', t('month.check.open')] }),
     ...(may('bank') && {
-      payouts: ['/admin/bank', word('month.check.import')],
-      statements: ['/admin/bank', word('month.check.import')],
+      payouts: ['/admin/bank', t('month.check.import')],
+      statements: ['/admin/bank', t('month.check.import')],
     }),
-    bank: ['/admin/bank/credits', word('month.check.bank.link')],
-    provider_balance: ['https://dashboard.stripe.com/balance', word('month.check.provider_balance.link')],
-    ...(role() === 'owner' && { provider_read: ['/admin/payments', word('month.check.provider_read.link')] }),
+    bank: ['/admin/bank/credits', t('month.check.bank.link')],
+    provider_balance: ['https://dashboard.stripe.com/balance', t('month.check.provider_balance.link')],
+    ...(role() === 'owner' && { provider_read: ['/admin/payments', t('month.check.provider_read.link')] }),
   });
   const link = $derived(links[kind]);
 </script>
 
-<p class="small dim">{word(month.closed_at ? 'month.check.accepted' : `month.check.${kind}.do`)}</p>
+<p class="small dim">{t(month.closed_at ? 'month.check.accepted' : `month.check.${kind}.do`)}</p>
 {#if kind === 'recorded_transfers'}<UnconfirmedTransferList {month} />{/if}
 {#if link && !month.closed_at}
   {@const [href, label] = link}

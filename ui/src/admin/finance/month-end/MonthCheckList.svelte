@@ -4,7 +4,7 @@
   import MonthCheckAdvice from './MonthCheckAdvice.svelte';
   import { describeProblem } from './checks';
   import type { Check, Month } from './months';
-  import { word } from 'texts:admin-month';
+  import { t } from 'texts:admin-month';
 
   let { month }: { month: Month } = $props();
   const id = $props.id();
@@ -16,18 +16,18 @@
 
   function detail({ kind }: Check): string {
     if (kind === 'journal') {
-      return word('month.check.entries', { count: count(month.entries), corrections: count(month.corrections) });
+      return t('month.check.entries', { count: count(month.entries), corrections: count(month.corrections) });
     }
     const [first, last] = [month.first_invoice, month.last_invoice];
     if (kind !== 'invoices' || !first || !last) return '';
-    return first === last ? first : word('month.check.numbers', { first, last });
+    return first === last ? first : t('month.check.numbers', { first, last });
   }
 </script>
 
 <section class="card" aria-labelledby={id}>
   <header>
-    <h2 {id}>{word(month.closed_at ? 'month.checks.closed' : 'month.checks')}</h2>
-    <span class="dim push">{word('month.checks.count', { passed, all: shown.length })}</span>
+    <h2 {id}>{t(month.closed_at ? 'month.checks.closed' : 'month.checks')}</h2>
+    <span class="dim push">{t('month.checks.count', { passed, all: shown.length })}</span>
   </header>
   <ul class="plain todo">
     {#each shown as check (check.kind)}
@@ -36,7 +36,7 @@
         <span class="sign {tone}" aria-hidden="true">{sign}</span>
         {#if check.status === 'passed'}
           <div>
-            {word(`month.check.${check.kind}`)}
+            {t(`month.check.${check.kind}`)}
             {#if detail(check)}<p class="small dim">{detail(check)}</p>{/if}
           </div>
         {:else}

@@ -8,15 +8,15 @@
   import { describeProblem } from './checks';
   import type { Month } from './months';
   import { monthName } from './month-names';
-  import { word } from 'texts:admin-month';
+  import { t } from 'texts:admin-month';
 
   let { month, ondone }: { month: Month; ondone: () => void } = $props();
   const warnings = $derived(month.checks.filter((check) => check.status === 'warning'));
   let accepted: string[] = $state([]);
   const lines = $derived(
     month.sections.flatMap(({ currency, takings, tax }) => [
-      { name: word('month.takings'), value: amountIn(currency)(takings) },
-      { name: word('month.tax'), value: amountIn(currency)(tax) },
+      { name: t('month.takings'), value: amountIn(currency)(takings) },
+      { name: t('month.tax'), value: amountIn(currency)(tax) },
     ]),
   );
   const body = $derived({ accept_warnings: warnings.length > 0, entries: month.entries });
@@ -29,22 +29,22 @@
 </script>
 
 <ActionDialog
-  title={word('month.close.title', { month: monthName(month.month) })}
-  does={word('month.close.do')}
+  title={t('month.close.title', { month: monthName(month.month) })}
+  does={t('month.close.do')}
   ready={accepted.length === warnings.length}
   request={body}
   run={close}
   onno={ondone}
 >
-  <p>{word('month.close.about')}</p>
+  <p>{t('month.close.about')}</p>
   <Sums {lines} />
   {#each warnings as check (check.kind)}
     <div>
       <label class="check">
         <input type="checkbox" value={check.kind} bind:group={accepted} />
         {check.kind === 'order'
-          ? word('month.close.order')
-          : word('month.close.anyway', { problem: describeProblem(month, check) })}
+          ? t('month.close.order')
+          : t('month.close.anyway', { problem: describeProblem(month, check) })}
       </label>
       {#if check.kind !== 'order'}<MonthCheckAdvice {month} kind={check.kind} />{/if}
     </div>

@@ -12,4 +12,7 @@
   const name = $derived(/^\d{4}-(0[1-9]|1[0-2])$/.test(id) ? id : addMonths(thisMonth, isNew ? 0 : -1));
 </script>
 
-{#if id === 'settings'}<AccountingSettingsPage />{:else}{#key name}<MonthPage {name} onempty={() => (isNew = true)} />{/key}{/if}
+{#if id === 'settings'}<AccountingSettingsPage />{:else}{#key name}<MonthPage
+      {name}
+      onempty={() => (isNew = true)}
+    />{/key}{/if}

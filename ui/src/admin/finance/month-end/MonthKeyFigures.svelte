@@ -2,7 +2,7 @@
 <script lang="ts">
   import { amountIn } from '$admin/kit/money/format';
   import type { Section } from './months';
-  import { word } from 'texts:admin-month';
+  import { t } from 'texts:admin-month';
 
   let { section }: { section: Section } = $props();
   const figures = $derived([
@@ -17,9 +17,9 @@
 <dl class="card figures">
   {#each figures as [name, value] (name)}
     <div>
-      <dt>{word(`month.${name}`)}</dt>
+      <dt>{t(`month.${name}`)}</dt>
       <dd translate="no" data-figure={name}>{amountIn(section.currency)(value)}</dd>
-      <dd>{word(`month.${name}.hint`)}</dd>
+      <dd>{t(`month.${name}.hint`)}</dd>
     </div>
   {/each}
 </dl>

@@ -9,7 +9,6 @@
   import { dateTime } from '$admin/kit/time/days';
   import Head from '$admin/shared/navigation/Head.svelte';
   import WaitingNotice from '$admin/kit/WaitingNotice.svelte';
-  import { tell } from 'texts:admin';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { credentials } from '$admin/shared/session/session.svelte';
   import MonthBalanceTable from './MonthBalanceTable.svelte';
@@ -21,7 +20,7 @@
   import ProviderBalanceCard from './ProviderBalanceCard.svelte';
   import MonthSalesTables from './MonthSalesTables.svelte';
   import MonthTakingsTable from './MonthTakingsTable.svelte';
-  import { word } from 'texts:admin-month';
+  import { t } from 'texts:admin+admin-month';
 
   let { name, onempty }: { name: string; onempty: () => void } = $props();
   const work = new Work();
@@ -56,14 +55,14 @@
 
 {#snippet status()}
   {#if month}<span class="tag" class:ok={month.closed_at}>
-      {word(month.closed_at ? 'month.closed' : 'month.open')}
+      {t(month.closed_at ? 'month.closed' : 'month.open')}
     </span>{/if}
 {/snippet}
 
-<Head title={monthName(name)} window="{word('month')}: {monthName(name)}" sub={status}>
-  <a class="button quiet" href="/admin/month/{addMonths(name, -1)}" aria-label={word('month.previous')}>‹</a>
-  <a class="button quiet" href="/admin/month/{addMonths(name, 1)}" aria-label={word('month.next')}>›</a>
-  <a class="button quiet" href="/admin/month/settings">{word('month.settings')}</a>
+<Head title={monthName(name)} window="{t('month')}: {monthName(name)}" sub={status}>
+  <a class="button quiet" href="/admin/month/{addMonths(name, -1)}" aria-label={t('month.previous')}>‹</a>
+  <a class="button quiet" href="/admin/month/{addMonths(name, 1)}" aria-label={t('month.next')}>›</a>
+  <a class="button quiet" href="/admin/month/settings">{t('month.settings')}</a>
   {#if month}
     <button
       class="button"
@@ -73,11 +72,11 @@
       aria-describedby={hasDatevNumbers ? undefined : 'month-no-datev'}
       onclick={download}
     >
-      {word(month.closed_at ? 'month.download' : 'month.download.draft')}
+      {t(month.closed_at ? 'month.download' : 'month.download.draft')}
     </button>
     {#if !month.closed_at}
       <button class="button main" type="button" disabled={work.busy || !isReady} onclick={() => (isClosing = true)}>
-        {word('month.close')}
+        {t('month.close')}
       </button>
     {/if}
   {/if}
@@ -88,12 +87,12 @@
   <div class="stack">
     {#if !hasDatevNumbers}
       <p id="month-no-datev" class="small">
-        {word('month.datev.missing')} <a href="/admin/month/settings">{word('month.datev.enter')}</a>
+        {t('month.datev.missing')} <a href="/admin/month/settings">{t('month.datev.enter')}</a>
       </p>
     {/if}
     {#if month.closed_at}
       <p class="note" role="status">
-        {word('month.closed.note', { when: dateTime(month.closed_at, month.time_zone), who: month.closed_by || '–' })}
+        {t('month.closed.note', { when: dateTime(month.closed_at, month.time_zone), who: month.closed_by || '–' })}
       </p>
     {/if}
     {#each month.sections as section (section.currency)}<MonthKeyFigures {section} />{/each}
@@ -105,7 +104,7 @@
           <MonthBalanceTable {month} {section} {suffix} />
           <MonthSalesTables {month} {section} {suffix} />
         {:else}
-          <div class="card empty"><h2>{word('month.empty')}</h2></div>
+          <div class="card empty"><h2>{t('month.empty')}</h2></div>
         {/each}
       </div>
       <div class="stack checks-column">
@@ -116,12 +115,12 @@
       </div>
     </div>
     <p class="small dim">
-      {word('month.contents', { zone: month.time_zone })}
+      {t('month.contents', { zone: month.time_zone })}
     </p>
   </div>
   {#if isClosing}<MonthCloseDialog {month} ondone={finishClosing} />{/if}
 {:else if !work.problem}
-  <WaitingNotice text={tell('figures.waiting')} />
+  <WaitingNotice text={t('figures.waiting')} />
   <div class="skeleton" aria-hidden="true">
     <div></div>
     <div></div>

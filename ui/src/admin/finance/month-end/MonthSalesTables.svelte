@@ -5,12 +5,12 @@
   import AmountCells from './AmountCells.svelte';
   import { type Month, reportUrl, type Section, sum } from './months';
   import TableCard from './TableCard.svelte';
-  import { word } from 'texts:admin-month';
+  import { t } from 'texts:admin-month';
 
   let { month, section, suffix }: { month: Month; section: Section; suffix: string } = $props();
   const KINDS = ['tickets', 'fees', 'extras', 'memberships', 'taxed_gift_vouchers'] as const;
   const currency = $derived(section.currency);
-  const labels = $derived([word('month.net'), word('month.vat'), word('month.gross')]);
+  const labels = $derived([t('month.net'), t('month.vat'), t('month.gross')]);
   const rows = $derived(KINDS.flatMap((kind) => (section[kind] ?? []).map((row) => ({ kind, ...row }))));
   const gross = $derived(sum(rows.map((row) => row.gross)));
   // Takings include levies, as in the reports.
@@ -24,18 +24,18 @@
   const change = ({ opening, closing }: Section['refunds_due']) => closing - opening;
   const steps = $derived.by(() => {
     const known = [
-      { name: word('month.step.gifts'), by: change(section.gift_vouchers) },
-      { name: word('month.step.refunds'), by: change(section.refunds_due) },
-      { name: word('month.step.invoices'), by: -change(section.unpaid_invoices) },
-      { name: word('month.step.rounding'), by: section.rounding },
+      { name: t('month.step.gifts'), by: change(section.gift_vouchers) },
+      { name: t('month.step.refunds'), by: change(section.refunds_due) },
+      { name: t('month.step.invoices'), by: -change(section.unpaid_invoices) },
+      { name: t('month.step.rounding'), by: section.rounding },
     ];
     // Tickets that were voided for a chargeback are already out of the sales, so only the rest of it is a step.
     const chargebacks = section.bank ? section.takings - sales - sum(known.map(({ by }) => by)) : 0;
-    return [...known, { name: word('month.step.chargebacks'), by: chargebacks }].filter(({ by }) => by);
+    return [...known, { name: t('month.step.chargebacks'), by: chargebacks }].filter(({ by }) => by);
   });
   const apart = $derived(
     (['prepaid_memberships', 'donations', 'levies', 'imported'] as const).flatMap((name) =>
-      section[name] ? [{ name: word(`month.${name}`), value: amountIn(currency)(section[name]) }] : [],
+      section[name] ? [{ name: t(`month.${name}`), value: amountIn(currency)(section[name]) }] : [],
     ),
   );
 </script>
@@ -44,41 +44,41 @@
   <div>
     {#if apart.length}<Sums lines={apart} />{/if}
     <details>
-      <summary>{word('month.steps')}</summary>
+      <summary>{t('month.steps')}</summary>
       <Sums
         lines={[
           {
-            name: word(section.imported ? 'month.step.sales.own' : 'month.step.sales'),
+            name: t(section.imported ? 'month.step.sales.own' : 'month.step.sales'),
             value: amountIn(currency)(sales),
           },
           ...steps.map(({ name, by }) => ({ name, value: signedIn(currency)(by) })),
-          { name: word('month.takings'), value: amountIn(currency)(section.takings), total: true },
+          { name: t('month.takings'), value: amountIn(currency)(section.takings), total: true },
         ]}
       />
     </details>
   </div>
 {/snippet}
 
-<TableCard title={word('month.sales') + suffix} {footer}>
+<TableCard title={t('month.sales') + suffix} {footer}>
   <thead>
     <tr>
-      <th scope="col">{word('month.sales.about')}</th>
-      <th scope="col" class="n">{word('month.rate')}</th>
+      <th scope="col">{t('month.sales.about')}</th>
+      <th scope="col" class="n">{t('month.rate')}</th>
       {#each labels as label, nth (nth)}<th scope="col" class="n">{label}</th>{/each}
     </tr>
   </thead>
   <tbody>
     {#each rows as row (`${row.kind} ${row.rate}`)}
       <tr>
-        <th scope="row"><a href={reportUrl(month, 'tax')}>{word(`month.sales.${row.kind}`)}</a></th>
-        <td class="n" data-label={word('month.rate')}>{taxRate(row.rate)}</td>
+        <th scope="row"><a href={reportUrl(month, 'tax')}>{t(`month.sales.${row.kind}`)}</a></th>
+        <td class="n" data-label={t('month.rate')}>{taxRate(row.rate)}</td>
         <AmountCells {labels} values={[row.gross - row.tax, row.tax, row.gross]} {currency} />
       </tr>
     {/each}
   </tbody>
   <tfoot>
     <tr>
-      <th scope="row">{word('month.total')}</th>
+      <th scope="row">{t('month.total')}</th>
       <td></td>
       <AmountCells {labels} values={[gross - section.tax, section.tax, gross]} {currency} />
     </tr>

@@ -5,11 +5,11 @@
   import AmountCells from './AmountCells.svelte';
   import { hasPassed, type Month, reportUrl, type Section, sum } from './months';
   import TableCard from './TableCard.svelte';
-  import { word } from 'texts:admin-month';
+  import { t } from 'texts:admin-month';
 
   let { month, section, suffix }: { month: Month; section: Section; suffix: string } = $props();
   const currency = $derived(section.currency);
-  const labels = $derived([word('month.received'), word('month.paid-back'), word('month.takings')]);
+  const labels = $derived([t('month.received'), t('month.paid-back'), t('month.takings')]);
   const total = (side: 'received' | 'paid_out') => sum(section.methods.map((flow) => flow[side]));
   // Months that were closed without a comparison with the bank do not deduct chargebacks from their takings.
   const chargebacks = $derived(section.bank ? section.provider.chargebacks : 0);
@@ -19,30 +19,30 @@
   function checkOf(method: string): { source: string; difference?: number; gap?: string } {
     const { till_closings: closings, terminal_totals: totals, cash_without_till: uncounted } = section;
     if (method === 'cash' && closings && hasPassed(month, 'tills')) {
-      const gap = uncounted ? word('month.against.uncounted', { count: uncounted }) : undefined;
-      return { source: word('month.against.closings', { count: closings }), difference: section.cash_differences, gap };
+      const gap = uncounted ? t('month.against.uncounted', { count: uncounted }) : undefined;
+      return { source: t('month.against.closings', { count: closings }), difference: section.cash_differences, gap };
     }
     if (method === 'card' && totals && hasPassed(month, 'tills')) {
-      const source = word('month.against.terminal', { count: totals, all: closings });
+      const source = t('month.against.terminal', { count: totals, all: closings });
       return { source, difference: section.card_differences };
     }
     if (method === 'transfer' && section.bank && hasPassed(month, 'statements', 'recorded_transfers', 'credits')) {
-      return { source: word('month.against.statement'), difference: section.bank.difference };
+      return { source: t('month.against.statement'), difference: section.bank.difference };
     }
     const { difference } = section.provider;
     if (method === 'online' && typeof difference === 'number' && hasPassed(month, 'provider_read')) {
       return { source: 'Stripe', difference };
     }
-    return { source: word('month.against.nothing') };
+    return { source: t('month.against.nothing') };
   }
 </script>
 
-<TableCard title={word('month.takings') + suffix} hint={word('month.takings.about')}>
+<TableCard title={t('month.takings') + suffix} hint={t('month.takings.about')}>
   <thead>
     <tr>
-      <th scope="col">{word('month.method')}</th>
+      <th scope="col">{t('month.method')}</th>
       {#each labels as label, nth (nth)}<th scope="col" class="n">{label}</th>{/each}
-      <th scope="col">{word('month.against')}</th>
+      <th scope="col">{t('month.against')}</th>
     </tr>
   </thead>
   <tbody>
@@ -53,21 +53,21 @@
         <AmountCells {labels} values={[flow.received, -flow.paid_out, flow.received - flow.paid_out]} {currency} />
         <td>
           {source}
-          {#if difference !== undefined}<Agrees {difference} {currency} label={word('month.agrees')} />{/if}
+          {#if difference !== undefined}<Agrees {difference} {currency} label={t('month.agrees')} />{/if}
           {#if gap}<span class="tag warn">{gap}</span>{/if}
         </td>
       </tr>
     {/each}
     {#if chargebacks}
       <tr data-chargebacks>
-        <th scope="row">{word('month.provider.chargebacks')}</th>
+        <th scope="row">{t('month.provider.chargebacks')}</th>
         <AmountCells {labels} values={[0, chargebacks, chargebacks]} {currency} />
         <td></td>
       </tr>
     {/if}
     {#if donations}
       <tr data-donations>
-        <th scope="row">{word('month.donations.less')}</th>
+        <th scope="row">{t('month.donations.less')}</th>
         <AmountCells {labels} values={[-donations, 0, -donations]} {currency} />
         <td></td>
       </tr>
@@ -75,7 +75,7 @@
   </tbody>
   <tfoot>
     <tr>
-      <th scope="row">{word('month.total')}</th>
+      <th scope="row">{t('month.total')}</th>
       <AmountCells
         {labels}
         values={[total('received') - donations, chargebacks - total('paid_out'), section.takings]}

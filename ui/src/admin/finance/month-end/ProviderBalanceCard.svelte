@@ -5,7 +5,7 @@
   import Sums from '$admin/finance/books/Sums.svelte';
   import { lastDay, type Month, type Section } from './months';
   import { dayName } from './month-names';
-  import { word } from 'texts:admin-month';
+  import { t } from 'texts:admin-month';
 
   let { month, section, suffix }: { month: Month; section: Section; suffix: string } = $props();
   const id = $props.id();
@@ -17,24 +17,24 @@
 {#if online || provider.opening || provider.closing || provider.difference || provider.payouts.length}
   <section class="card" aria-labelledby={id}>
     <header>
-      <h2 {id}>{word('month.provider')}{suffix}</h2>
+      <h2 {id}>{t('month.provider')}{suffix}</h2>
       {#if typeof provider.difference === 'number'}<Agrees
           difference={provider.difference}
           currency={section.currency}
-          label={word('month.agrees')}
+          label={t('month.agrees')}
         />{/if}
     </header>
     <div class="in">
       <Sums
         lines={[
-          line(word('month.provider.balance', { day: dayName(`${month.month}-01`) }), provider.opening),
-          line(word('month.provider.payments'), online?.received ?? 0),
-          line(word('month.provider.refunds'), -(online?.paid_out ?? 0)),
-          line(word('month.provider.chargebacks'), provider.chargebacks),
-          line(word('month.provider.fees'), provider.fees),
-          line(word('month.provider.payouts'), provider.paid_out),
+          line(t('month.provider.balance', { day: dayName(`${month.month}-01`) }), provider.opening),
+          line(t('month.provider.payments'), online?.received ?? 0),
+          line(t('month.provider.refunds'), -(online?.paid_out ?? 0)),
+          line(t('month.provider.chargebacks'), provider.chargebacks),
+          line(t('month.provider.fees'), provider.fees),
+          line(t('month.provider.payouts'), provider.paid_out),
           {
-            ...line(word('month.provider.balance', { day: dayName(lastDay(month.month)) }), provider.closing),
+            ...line(t('month.provider.balance', { day: dayName(lastDay(month.month)) }), provider.closing),
             total: true,
           },
         ]}
@@ -44,9 +44,9 @@
       <table class="list-table">
         <thead>
           <tr>
-            <th scope="col">{word('month.payout')}</th>
-            <th scope="col" class="n">{word('month.amount')}</th>
-            <th scope="col">{word('month.statement')}</th>
+            <th scope="col">{t('month.payout')}</th>
+            <th scope="col" class="n">{t('month.amount')}</th>
+            <th scope="col">{t('month.statement')}</th>
           </tr>
         </thead>
         <tbody>
@@ -56,9 +56,9 @@
               <td class="n" translate="no">{amountIn(section.currency)(payout.amount)}</td>
               <td>
                 {#if payout.received_at}
-                  <span class="tag ok">{word('month.payout.received', { day: dayName(payout.received_at) })}</span>
+                  <span class="tag ok">{t('month.payout.received', { day: dayName(payout.received_at) })}</span>
                 {:else}
-                  <span class="tag warn">{word('month.payout.missing')}</span>
+                  <span class="tag warn">{t('month.payout.missing')}</span>
                 {/if}
               </td>
             </tr>

@@ -2,7 +2,7 @@
 import { signedIn } from '$admin/kit/money/format';
 import type { Check, Month } from './months';
 import { dayName } from './month-names';
-import { word } from 'texts:admin-month';
+import { t } from 'texts:admin-month';
 
 /** The differences from the bank or the provider in each currency, such as "+€30.00, −CHF 5.00". */
 function differences(month: Month, source: 'bank' | 'provider'): string {
@@ -15,14 +15,14 @@ function differences(month: Month, source: 'bank' | 'provider'): string {
 
 /** Says what is missing for a check that is not passed. */
 export function describeProblem(month: Month, { kind, status, count }: Check): string {
-  if (kind === 'order' && status === 'warning') return word('month.check.order.first');
+  if (kind === 'order' && status === 'warning') return t('month.check.order.first');
   if (kind === 'statements' || kind === 'provider_read') {
     const [until, zone] =
       kind === 'statements' ? [month.statement_until, 'UTC'] : [month.provider_until, month.time_zone];
-    return until ? word(`month.check.${kind}.not`, { day: dayName(until, zone) }) : word(`month.check.${kind}.never`);
+    return until ? t(`month.check.${kind}.not`, { day: dayName(until, zone) }) : t(`month.check.${kind}.never`);
   }
   if (kind === 'bank' || kind === 'provider_balance') {
-    return word(`month.check.${kind}.not`, { amount: differences(month, kind === 'bank' ? 'bank' : 'provider') });
+    return t(`month.check.${kind}.not`, { amount: differences(month, kind === 'bank' ? 'bank' : 'provider') });
   }
-  return word(`month.check.${kind}.not`, { count });
+  return t(`month.check.${kind}.not`, { count });
 }

@@ -7,7 +7,7 @@
   import { dateTime } from '$admin/kit/time/days';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { role } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-payments';
+  import { t } from 'texts:admin-payments';
 
   let { alerts, onchecked }: { alerts: Schemas['PaymentAlerts']; onchecked: () => Promise<void> } = $props();
   const work = new Work();
@@ -23,19 +23,19 @@
 
 {#if problem || refusals}
   <section class="note bad" aria-labelledby="payments-refused" data-alert="refused">
-    <h2 id="payments-refused">{word(problem ? 'stripe.alert.account' : 'stripe.alert.refused')}</h2>
+    <h2 id="payments-refused">{t(problem ? 'stripe.alert.account' : 'stripe.alert.refused')}</h2>
     {#if problem}<p>
-        {word('stripe.alert.account.since', { when: dateTime(problem.since), reason: problem.reason })}
+        {t('stripe.alert.account.since', { when: dateTime(problem.since), reason: problem.reason })}
       </p>{/if}
     {#if refusals}
-      <p>{word('stripe.alert.refused.count', { n: refusals.count, when: dateTime(refusals.first_at) })}</p>
-      <p>{word('stripe.alert.refused.reason', { when: dateTime(refusals.last_at), reason: refusals.reason })}</p>
+      <p>{t('stripe.alert.refused.count', { n: refusals.count, when: dateTime(refusals.first_at) })}</p>
+      <p>{t('stripe.alert.refused.reason', { when: dateTime(refusals.last_at), reason: refusals.reason })}</p>
     {/if}
-    <p>{word(alerts.own_account ? 'stripe.alert.remedy.own' : 'stripe.alert.remedy.shared')}</p>
+    <p>{t(alerts.own_account ? 'stripe.alert.remedy.own' : 'stripe.alert.remedy.shared')}</p>
     {#if alerts.own_account && role() === 'owner'}
       <p>
         <button class="button small" type="button" disabled={work.busy} onclick={check}>
-          {word('stripe.alert.check')}
+          {t('stripe.alert.check')}
         </button>
       </p>
     {/if}
@@ -44,20 +44,20 @@
 {/if}
 {#if waiting}
   <section class="note warn" aria-labelledby="refunds-waiting" data-alert="balance">
-    <h2 id="refunds-waiting">{word('stripe.alert.balance', { count: waiting.count })}</h2>
+    <h2 id="refunds-waiting">{t('stripe.alert.balance', { count: waiting.count })}</h2>
     <p>
       <Filled
-        text={word('stripe.alert.balance.sum')}
+        text={t('stripe.alert.balance.sum')}
         sum={waiting.amounts.map((amount) => money(amount)).join(' + ')}
         when={dateTime(waiting.since)}
       />
     </p>
-    <p>{word(waiting.at_cluster_account ? 'stripe.alert.balance.shared' : 'stripe.alert.balance.own')}</p>
-    <p>{word('stripe.alert.balance.then')}</p>
+    <p>{t(waiting.at_cluster_account ? 'stripe.alert.balance.shared' : 'stripe.alert.balance.own')}</p>
+    <p>{t('stripe.alert.balance.then')}</p>
     <p class="row">
       {#each waiting.orders as order, index (order)}
         <a href="/admin/order/{order}">
-          {word('stripe.alert.balance.order', { number: index + 1, n: waiting.orders.length })}
+          {t('stripe.alert.balance.order', { number: index + 1, n: waiting.orders.length })}
         </a>
       {/each}
     </p>

@@ -4,7 +4,7 @@
   import { client, given } from '$lib/api/client';
   import { store, stored } from '$lib/api/storage';
   import { may, organization } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-register';
+  import { t } from 'texts:admin-register';
 
   const key = `usher.register-note.${organization() ?? ''}`;
   let isShown = $state(false);
@@ -23,10 +23,10 @@
 {#if isShown}
   <div class="note warn" data-register-note>
     <div>
-      <p>{word('register.proposed')}</p>
+      <p>{t('register.proposed')}</p>
       <p class="row">
-        <a class="button" href="/admin/register">{word('register.review')}</a>
-        <button class="button quiet" type="button" onclick={hide}>{word('register.hide')}</button>
+        <a class="button" href="/admin/register">{t('register.review')}</a>
+        <button class="button quiet" type="button" onclick={hide}>{t('register.hide')}</button>
       </p>
     </div>
   </div>

@@ -6,8 +6,7 @@
   import Confirm from '$admin/kit/Confirm.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { tell } from 'texts:admin';
-  import { word } from 'texts:admin-register';
+  import { t } from 'texts:admin+admin-register';
 
   let { id: _ }: { id: string } = $props();
   const EFFECTS = ['removed', 'receipt', 'gifts', 'kept'] as const;
@@ -33,25 +32,25 @@
 
 {#snippet effects()}
   <ul>
-    {#each EFFECTS as effect (effect)}<li>{word(`register.effect.${effect}`)}</li>{/each}
+    {#each EFFECTS as effect (effect)}<li>{t(`register.effect.${effect}`)}</li>{/each}
   </ul>
 {/snippet}
 
-<Head title={tell('nav.register')} />
+<Head title={t('nav.register')} />
 {#if loading.problem}
   <Refusal problem={loading.problem} retry={load} />
 {:else if settings}
   {@const isOn = settings.other_register}
-  {@const action = word(isOn ? 'register.switch.off' : 'register.switch.on')}
+  {@const action = t(isOn ? 'register.switch.off' : 'register.switch.on')}
   <section class="card" aria-labelledby="register-state">
-    <header><h2 id="register-state">{word(isOn ? 'register.on' : 'register.off')}</h2></header>
+    <header><h2 id="register-state">{t(isOn ? 'register.on' : 'register.off')}</h2></header>
     <div class="in stack">
-      {#if !isOn && settings.other_register_proposed}<p class="note warn">{word('register.proposed')}</p>{/if}
-      <p>{word('register.law')}</p>
-      <h3>{word('register.effects')}</h3>
+      {#if !isOn && settings.other_register_proposed}<p class="note warn">{t('register.proposed')}</p>{/if}
+      <p>{t('register.law')}</p>
+      <h3>{t('register.effects')}</h3>
       {@render effects()}
       {#if openTills.length}
-        <p>{word('register.tills')}</p>
+        <p>{t('register.tills')}</p>
         <ul>
           {#each openTills as till (till.id)}<li>
               <a href="/admin/till/{till.id}">{till.desk}, {till.clerk}</a>
@@ -69,13 +68,13 @@
       >
         {action}
       </button>
-      {#if isOn}<a href="/admin/till">{word('register.closings')}</a>{/if}
+      {#if isOn}<a href="/admin/till">{t('register.closings')}</a>{/if}
     </footer>
   </section>
   {#if isAsking}
     <Confirm title={action} does={action} busy={saving.busy} onyes={() => save(!isOn)} onno={() => (isAsking = false)}>
-      {#if isOn}<p>{word('register.back')}</p>{:else}{@render effects()}{/if}
-      <p>{word('register.reload')}</p>
+      {#if isOn}<p>{t('register.back')}</p>{:else}{@render effects()}{/if}
+      <p>{t('register.reload')}</p>
       {#if saving.problem}<Refusal problem={saving.problem} />{/if}
     </Confirm>
   {/if}

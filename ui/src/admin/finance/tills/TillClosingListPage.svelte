@@ -6,10 +6,9 @@
   import Head from '$admin/shared/navigation/Head.svelte';
   import { Paged } from '$admin/kit/paged.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { tell } from 'texts:admin';
   import History from './History.svelte';
   import Others from './Others.svelte';
-  import { word } from 'texts:admin-till';
+  import { t } from 'texts:admin+admin-till';
 
   let { id: _ }: { id: string } = $props();
   const read = (state: 'open' | 'closed') => (query: { limit: number }) =>
@@ -19,9 +18,9 @@
   void closed.load();
 </script>
 
-<Head title={tell('nav.closings')} />
+<Head title={t('nav.closings')} />
 <div class="stack">
   {#await open then tills}<Others {tills} />{:catch error}<Refusal problem={problemOf(error)} />{/await}
   <History {closed} />
-  {#if closed.items?.length === 0}<div class="card empty"><p>{word('till.closings.none')}</p></div>{/if}
+  {#if closed.items?.length === 0}<div class="card empty"><p>{t('till.closings.none')}</p></div>{/if}
 </div>

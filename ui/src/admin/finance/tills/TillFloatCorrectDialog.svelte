@@ -8,7 +8,7 @@
   import Field from '$admin/kit/Field.svelte';
   import { amountOf } from '$admin/kit/money/amounts';
   import type { Till } from './till';
-  import { word } from 'texts:admin-corrections';
+  import { t } from 'texts:admin-corrections';
 
   type Props = { till: Till; posting: string; ondone: () => void; onno: () => void };
   let { till, posting, ondone, onno }: Props = $props();
@@ -27,23 +27,23 @@
 </script>
 
 <ActionDialog
-  title={word('correct.title.float')}
-  does={word(amount === undefined ? 'correct.title.float' : 'correct.do.amount')}
+  title={t('correct.title.float')}
+  does={t(amount === undefined ? 'correct.title.float' : 'correct.do.amount')}
   amount={format(amount ?? 0)}
   ready={!!change && !!reason.trim()}
   request={[amount, reason]}
   run={correct}
   {onno}
 >
-  <p class="dim"><Filled text={word('correct.float.was')} amount={format(till.float)} /></p>
-  <Amount label={word('correct.float')} hint={word('correct.float.hint')} currency={till.currency} bind:text={typed} />
-  <Field label={word('correct.reason')} required maxlength={200} bind:value={reason} />
+  <p class="dim"><Filled text={t('correct.float.was')} amount={format(till.float)} /></p>
+  <Amount label={t('correct.float')} hint={t('correct.float.hint')} currency={till.currency} bind:text={typed} />
+  <Field label={t('correct.reason')} required maxlength={200} bind:value={reason} />
   {#if till.closing}
-    <p data-effect>{word('correct.float.closed')}</p>
+    <p data-effect>{t('correct.float.closed')}</p>
   {:else if change}
-    <p data-effect><Filled text={word('correct.float.open')} amount={signedIn(till.currency)(change)} /></p>
+    <p data-effect><Filled text={t('correct.float.open')} amount={signedIn(till.currency)(change)} /></p>
   {/if}
-  <p class="small dim">{word('correct.kept')}</p>
+  <p class="small dim">{t('correct.kept')}</p>
 </ActionDialog>
 
 <style>

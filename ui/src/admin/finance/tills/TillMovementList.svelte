@@ -5,7 +5,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import type { Posting } from '$admin/selling/corrections/correction-effect';
   import CorrectablePostingList from '$admin/selling/corrections/CorrectablePostingList.svelte';
-  import { word } from 'texts:admin-corrections';
+  import { t } from 'texts:admin-corrections';
 
   let { till, oncorrected }: { till: string; oncorrected: () => void } = $props();
   let postings: Posting[] = $state.raw([]);
@@ -23,7 +23,7 @@
 </script>
 
 <section class="card no-print" aria-labelledby="till-movements">
-  <header><h2 id="till-movements">{word('correct.movements')}</h2></header>
+  <header><h2 id="till-movements">{t('correct.movements')}</h2></header>
   <div class="in">
     {#if problem}<Refusal {problem} retry={load} />{/if}
     <CorrectablePostingList

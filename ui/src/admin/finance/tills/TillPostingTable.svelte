@@ -8,12 +8,11 @@
   import { methodName, shared } from '$admin/kit/money/words';
   import TillFloatCorrectDialog from './TillFloatCorrectDialog.svelte';
   import { dateTime } from '$admin/kit/time/days';
-  import { word as correctionWord } from 'texts:admin-corrections';
   import { Paged } from '$admin/kit/paged.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import type { Till } from './till';
   import { may } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-till';
+  import { t } from 'texts:admin-corrections+admin-till';
 
   let { till, oncorrected }: { till: Till; oncorrected: () => void } = $props();
   let floatToCorrect: string | undefined = $state();
@@ -37,17 +36,17 @@
 </script>
 
 <section class="card" aria-labelledby="till-postings">
-  <header><h2 id="till-postings">{word('till.postings')}</h2></header>
+  <header><h2 id="till-postings">{t('till.postings')}</h2></header>
   {#if list.problem}<div class="in"><Refusal problem={list.problem} retry={() => list.load()} /></div>{/if}
   {#if list.items?.length}
     <div class="table-scroll" tabindex="-1">
       <table class="list-table cards" data-postings>
         <thead>
           <tr>
-            <th scope="col">{word('till.postings.what')}</th>
-            <th scope="col">{word('till.postings.time')}</th>
-            <th scope="col">{word('till.postings.method')}</th>
-            <th scope="col" class="n">{word('till.postings.cash')}</th>
+            <th scope="col">{t('till.postings.what')}</th>
+            <th scope="col">{t('till.postings.time')}</th>
+            <th scope="col">{t('till.postings.method')}</th>
+            <th scope="col" class="n">{t('till.postings.cash')}</th>
           </tr>
         </thead>
         <tbody>
@@ -55,7 +54,7 @@
             {@const href = posting.order
               ? `/admin/order/${posting.order}`
               : posting.gift && `/admin/gifts/${posting.gift}`}
-            {@const tickets = posting.tickets > 0 && word('till.postings.tickets', { n: posting.tickets })}
+            {@const tickets = posting.tickets > 0 && t('till.postings.tickets', { n: posting.tickets })}
             {@const cash = posting.tenders.reduce(
               (sum, tender) => sum + (tender.method === 'cash' ? tender.amount : 0),
               0,
@@ -63,11 +62,11 @@
             <tr>
               <th scope="row">
                 {#if href}<a {href}>{posting.label}</a>{:else}{posting.label}{/if}
-                {#if posting.reversal}<span class="tag warn">{word('till.postings.reversal')}</span>{/if}
-                {#if posting.reversed}<span class="tag">{word('till.postings.reversed')}</span>{/if}
+                {#if posting.reversal}<span class="tag warn">{t('till.postings.reversal')}</span>{/if}
+                {#if posting.reversed}<span class="tag">{t('till.postings.reversed')}</span>{/if}
                 {#if may('sell') && posting.correctable_float}
                   <button class="button quiet" type="button" onclick={() => (floatToCorrect = posting.id)}>
-                    {correctionWord('correct')}
+                    {t('correct')}
                   </button>
                 {/if}
                 <div class="dim small">{[tickets, posting.buyer, posting.reason].filter(Boolean).join(' · ')}</div>
@@ -81,7 +80,7 @@
                   </div>
                 {/each}
               </td>
-              <td class="n" data-name={word('till.postings.cash')}><Exact text={amount(cash)} /></td>
+              <td class="n" data-name={t('till.postings.cash')}><Exact text={amount(cash)} /></td>
             </tr>
           {/each}
         </tbody>
@@ -91,11 +90,16 @@
         <button class="button" type="button" onclick={() => list.more()}>{shared('books.more')}</button>
       </footer>{/if}
   {:else if list.items}
-    <div class="in dim">{word('till.postings.none')}</div>
+    <div class="in dim">{t('till.postings.none')}</div>
   {/if}
 </section>
 {#if floatToCorrect}
-  <TillFloatCorrectDialog {till} posting={floatToCorrect} ondone={corrected} onno={() => (floatToCorrect = undefined)} />
+  <TillFloatCorrectDialog
+    {till}
+    posting={floatToCorrect}
+    ondone={corrected}
+    onno={() => (floatToCorrect = undefined)}
+  />
 {/if}
 
 <style>

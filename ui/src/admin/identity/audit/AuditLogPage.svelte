@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { save } from '$lib/components/download';
   import { Work } from '$lib/components/work.svelte';
   import { go, here } from '$lib/navigation/router.svelte';
@@ -119,7 +119,7 @@
       </tbody>
     </table>
     {#if list.next}<footer>
-        <button class="button" type="button" onclick={() => list.more()}>{say('more')}</button>
+        <button class="button" type="button" onclick={() => list.more()}>{t('more')}</button>
       </footer>{/if}
   </div>
 {/if}

@@ -2,7 +2,7 @@
 import type { Schemas } from '$lib/api/client';
 import { word } from './words';
 import { ROLES } from '$admin/shared/session/rights';
-import { tell } from 'texts:admin';
+import { t } from 'texts:admin';
 
 export type Deed = Schemas['Deed'];
 type Action = Deed['action'];
@@ -15,7 +15,7 @@ export function actorOf({ actor, actor_name: name }: Pick<Deed, 'actor' | 'actor
   if (actor.startsWith('key_')) return name ? word('audit.key', { name }) : word('audit.key.gone');
   if (name) return name;
   if (actor.startsWith('usr_')) return word('audit.user.gone');
-  return tell(actor === 'node' ? 'audit.node' : 'audit.somebody');
+  return t(actor === 'node' ? 'audit.node' : 'audit.somebody');
 }
 
 /** What was done, such as “Ada blocked 12 places of Hamlet”. */
@@ -23,7 +23,7 @@ export function sentence(
   deed: Pick<Deed, 'action' | 'actor' | 'actor_name' | 'object' | 'object_name' | 'name' | 'count'>,
 ): string {
   const role = deed.action.startsWith('member_') ? ROLES.find((one) => one === deed.name) : undefined;
-  const name = role ? tell(`member.${role}`) : deed.name || '—';
+  const name = role ? t(`member.${role}`) : deed.name || '—';
   // Refunded as a whole, an order's tickets were not named.
   const action = deed.action === 'order_refunded' && !deed.count ? 'order_refunded.all' : deed.action;
   const text = word(action === 'customers_exported' && !deed.count ? 'did.customers_exported.all' : `did.${action}`, {

@@ -10,9 +10,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization, renameHouse } from '$admin/shared/session/session.svelte';
   import { type Draft, isBlank, isUnnamed, sharedOf, toDraft, toParty, toSeller } from './seller-form';
-  import { tell } from 'texts:admin';
-  import { word as invoices } from 'texts:admin-invoices';
-  import { word } from 'texts:admin-seller';
+  import { t } from 'texts:admin+admin-invoices+admin-seller';
 
   let { id: _ }: { id: string } = $props();
   const OPTIONAL = [
@@ -67,22 +65,22 @@
   }
 </script>
 
-<Head title={word('seller')}>
-  <span role="status">{isSaved ? tell('looks.saved') : ''}</span>
-  {#if draft}<button class="button main" form="seller" disabled={work.busy}>{tell('looks.save')}</button>{/if}
+<Head title={t('seller')}>
+  <span role="status">{isSaved ? t('looks.saved') : ''}</span>
+  {#if draft}<button class="button main" form="seller" disabled={work.busy}>{t('looks.save')}</button>{/if}
 </Head>
-<p class="lead">{word('seller.hint')}</p>
+<p class="lead">{t('seller.hint')}</p>
 {#if work.problem}<Refusal problem={work.problem} retry={draft ? undefined : load} />{/if}
 {#if draft}
   {@const edited = draft}
   {@const required = !isBlank(draft.seller)}
   <form id="seller" class="cols even" oninput={() => (isSaved = false)} onsubmit={(event) => save(event, edited)}>
     <div class="slip stack">
-      <Field label={word('seller.name')} bind:value={draft.seller.name} {required} maxlength={200} />
+      <Field label={t('seller.name')} bind:value={draft.seller.name} {required} maxlength={200} />
       {#if shopName !== undefined}
         <Field
-          label={word('seller.shop')}
-          hint={word('seller.shop.hint')}
+          label={t('seller.shop')}
+          hint={t('seller.shop.hint')}
           bind:value={shopName}
           placeholder={draft.seller.name}
           optional
@@ -90,14 +88,14 @@
         />
       {/if}
       <label class="field">
-        <span>{word('seller.address')}</span>
+        <span>{t('seller.address')}</span>
         <textarea class="input" rows="3" bind:value={draft.seller.address} {required} maxlength="500"></textarea>
       </label>
       <CountryField bind:value={draft.country} />
-      {#if draft.country === 'TR'}<p class="note warn">{invoices('invoices.turkey')}</p>{/if}
+      {#if draft.country === 'TR'}<p class="note warn">{t('invoices.turkey')}</p>{/if}
       <Field
-        label={word('seller.vat_id')}
-        hint={draft.apart ? '' : word('seller.vat_id.hint')}
+        label={t('seller.vat_id')}
+        hint={draft.apart ? '' : t('seller.vat_id.hint')}
         bind:value={draft.seller.vat_id}
         maxlength={64}
       />
@@ -107,28 +105,28 @@
           checked={!!draft.apart}
           onchange={(event) => (edited.apart = event.currentTarget.checked ? sharedOf(edited.seller) : undefined)}
         />
-        {word('seller.apart')}
+        {t('seller.apart')}
       </label>
       {#if draft.apart}
-        <Field label={word('seller.apart.name')} bind:value={draft.apart.name} required maxlength={200} />
+        <Field label={t('seller.apart.name')} bind:value={draft.apart.name} required maxlength={200} />
         <label class="field">
-          <span>{word('seller.apart.address')}</span>
+          <span>{t('seller.apart.address')}</span>
           <textarea class="input" rows="3" bind:value={draft.apart.address} required maxlength="500"></textarea>
         </label>
         <label class="field">
-          <span>{word('seller.apart.tax')}</span>
+          <span>{t('seller.apart.tax')}</span>
           <input bind:value={draft.apart.tax_id} maxlength="64" autocomplete="off" />
         </label>
       {/if}
     </div>
     <div class="slip stack">
       {#each OPTIONAL as [field, maxlength] (field)}
-        <Field label={word(`seller.${field}`)} bind:value={draft.seller[field]} optional {maxlength} />
+        <Field label={t(`seller.${field}`)} bind:value={draft.seller[field]} optional {maxlength} />
       {/each}
       <label class="field">
-        <span>{word('seller.text')}</span>
+        <span>{t('seller.text')}</span>
         <textarea class="input" rows="4" bind:value={draft.seller.text} maxlength="5000"></textarea>
-        <span class="hint">{word('seller.text.hint')}</span>
+        <span class="hint">{t('seller.text.hint')}</span>
       </label>
     </div>
   </form>

@@ -1,7 +1,7 @@
 <!-- Copies an invitation's link, or shows it where the browser has no clipboard. -->
 <script lang="ts">
   import { copy } from '$lib/components/copy';
-  import { word } from 'texts:admin-staff';
+  import { t } from 'texts:admin-staff';
 
   let { link }: { link: string } = $props();
   const url = $derived(new URL(link, location.origin).href);
@@ -10,13 +10,13 @@
 
 <div>
   <button class="button" type="button" onclick={async () => (isCopied = await copy(url))}>
-    {word('staff.link.copy')}
+    {t('staff.link.copy')}
   </button>
-  <span class="small dim" role="status">{isCopied ? word('staff.link.copied') : ''}</span>
+  <span class="small dim" role="status">{isCopied ? t('staff.link.copied') : ''}</span>
   {#if isCopied === false}<input
       class="input"
       readonly
-      aria-label={word('staff.link')}
+      aria-label={t('staff.link')}
       value={url}
       onfocus={(event) => event.currentTarget.select()}
     />{/if}

@@ -1,7 +1,6 @@
 <!-- Imports customers, with what they have said about marketing. -->
 <script lang="ts">
-  import { tell } from 'texts:admin';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin+admin-customers';
   import Head from '$admin/shared/navigation/Head.svelte';
   import Field from '$admin/kit/Field.svelte';
   import type { Link } from '$admin/imports/lists/list-kind';
@@ -16,18 +15,12 @@
   const kind = customers(settings);
 </script>
 
-<Head title={word('cus.import')} back={back ?? { href: '/admin/customers', name: tell('nav.customers') }} />
-<p class="lead">{word('cus.import.lead')}</p>
-<ListImportWizard {kind} next={back ?? { href: '/admin/customers', name: word('cus.segment.all') }}>
+<Head title={t('cus.import')} back={back ?? { href: '/admin/customers', name: t('nav.customers') }} />
+<p class="lead">{t('cus.import.lead')}</p>
+<ListImportWizard {kind} next={back ?? { href: '/admin/customers', name: t('cus.segment.all') }}>
   {#snippet options(rows)}
     {#if rows.some(needsWording)}
-      <Field
-        label={word('cus.import.wording')}
-        required
-        pattern=".*\S.*"
-        maxlength={1000}
-        bind:value={settings.wording}
-      />
+      <Field label={t('cus.import.wording')} required pattern=".*\S.*" maxlength={1000} bind:value={settings.wording} />
     {/if}
   {/snippet}
   {#snippet findings(run, rows)}

@@ -1,6 +1,6 @@
 <!-- How many of the list's customers will allow and refuse marketing. -->
 <script lang="ts">
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
   import type { Run } from './customer-import.svelte';
 
   let { counts }: { counts: Run['consents'] } = $props();
@@ -8,16 +8,16 @@
 </script>
 
 <section>
-  <h3>{word('cus.import.consents')}</h3>
+  <h3>{t('cus.import.consents')}</h3>
   {#each answered as { channel, granted, refused, overruled } (channel)}
     <p>
-      <strong>{word(`cus.channel.${channel}`)}:</strong>
-      {word('cus.import.granted', { n: granted })}
-      {word('cus.import.refusing', { n: refused })}
-      {#if overruled}{word('cus.import.overruled', { n: overruled })}{/if}
+      <strong>{t(`cus.channel.${channel}`)}:</strong>
+      {t('cus.import.granted', { n: granted })}
+      {t('cus.import.refusing', { n: refused })}
+      {#if overruled}{t('cus.import.overruled', { n: overruled })}{/if}
     </p>
   {:else}
-    <p>{word('cus.import.consents.none')}</p>
+    <p>{t('cus.import.consents.none')}</p>
   {/each}
 </section>
 

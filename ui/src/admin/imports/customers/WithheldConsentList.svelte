@@ -1,7 +1,6 @@
 <!-- The lines whose yes does not count because something casts doubt on it. -->
 <script lang="ts">
-  import { say } from '$lib/i18n/words.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
   import { nameOf } from '$admin/imports/lists/ImportColumnFields.svelte';
   import type { Row } from './rows';
   import { withheldIn } from './withheld-consents';
@@ -16,18 +15,18 @@
 
 {#if reasons.length}
   <section>
-    <h3>{word('cus.import.withheld')}</h3>
-    <p>{word('cus.import.withheld.lead')}</p>
+    <h3>{t('cus.import.withheld')}</h3>
+    <p>{t('cus.import.withheld.lead')}</p>
     <ul>
       {#each reasons.slice(0, shown) as { kind, column, text, lines } (lines[0])}
         <li>
-          {word(`cus.import.withheld.${kind}`, { column: column ? nameOf(column) : '', text })}
-          <span class="dim">{word('cus.import.withheld.lines', { n: lines.length, lines: numbers(lines) })}</span>
+          {t(`cus.import.withheld.${kind}`, { column: column ? nameOf(column) : '', text })}
+          <span class="dim">{t('cus.import.withheld.lines', { n: lines.length, lines: numbers(lines) })}</span>
         </li>
       {/each}
     </ul>
     {#if reasons.length > shown}
-      <button class="button" type="button" onclick={() => (shown += PAGE)}>{say('more')}</button>
+      <button class="button" type="button" onclick={() => (shown += PAGE)}>{t('more')}</button>
     {/if}
   </section>
 {/if}

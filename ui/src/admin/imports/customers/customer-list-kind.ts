@@ -1,5 +1,5 @@
 // A list of customers, which is the only kind that has consents to marketing.
-import { word } from 'texts:admin-customers';
+import { t } from 'texts:admin-customers';
 import type { Kind } from '$admin/imports/lists/list-kind';
 import { TEMPLATES } from '$admin/imports/lists/template';
 import { refusalOnly, refusalsOf } from './refusals';
@@ -14,21 +14,21 @@ export const customers = (settings: { wording: string }): Kind<Row, Run> => ({
   rowsOf: ({ person }) => [person],
   start: (rows, mode) => new Run(rows, settings.wording.trim(), mode),
   words: () => ({
-    nothing: word('cus.import.nothing'),
+    nothing: t('cus.import.nothing'),
     outcomes: {
-      created: word('cus.outcome.created'),
-      completed: word('cus.outcome.completed'),
-      unchanged: word('cus.outcome.unchanged'),
+      created: t('cus.outcome.created'),
+      completed: t('cus.outcome.completed'),
+      unchanged: t('cus.outcome.unchanged'),
     },
-    changed: word('cus.import.changed'),
+    changed: t('cus.import.changed'),
     hasOneLineEach: true,
   }),
   whyRefused(row, usual) {
     if (!refusalsOf(row).length) return usual;
-    return `${usual} ${word(refusalOnly(row) ? 'cus.import.refusal.kept' : 'cus.import.refusal.lost')}`;
+    return `${usual} ${t(refusalOnly(row) ? 'cus.import.refusal.kept' : 'cus.import.refusal.lost')}`;
   },
   action(n, { hasLeftOutRefusals }) {
-    if (n) return word('cus.import.do', { n });
-    return hasLeftOutRefusals ? word('cus.import.do.refusals') : undefined;
+    if (n) return t('cus.import.do', { n });
+    return hasLeftOutRefusals ? t('cus.import.do.refusals') : undefined;
   },
 });

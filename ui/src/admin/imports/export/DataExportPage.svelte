@@ -7,8 +7,7 @@
   import Head from '$admin/shared/navigation/Head.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization } from '$admin/shared/session/session.svelte';
-  import { word as settings } from 'texts:admin-settings';
-  import { word } from 'texts:admin-export';
+  import { t } from 'texts:admin-export+admin-settings';
 
   let { id: _ }: { id: string } = $props();
   const NAME = 'export.zip';
@@ -51,26 +50,26 @@
   }
 </script>
 
-<Head title={settings('settings.export')} />
+<Head title={t('settings.export')} />
 <section class="slip stack">
-  <p>{word('takeout.contents')}</p>
-  <p>{word('takeout.readme')}</p>
-  <p class="note warn">{word('takeout.care')}</p>
+  <p>{t('takeout.contents')}</p>
+  <p>{t('takeout.readme')}</p>
+  <p class="note warn">{t('takeout.care')}</p>
   <div class="row">
     <!-- Not `disabled`, so that the focus can return here from the password dialog. -->
     <button class="button main" type="button" aria-disabled={work.busy || isRunning} onclick={start}>
-      {settings('settings.export')}
+      {t('settings.export')}
     </button>
     <span role="status">
-      {#if isRunning}{word('takeout.running')}{:else if savedAs}{word('takeout.done', { name: savedAs })}{/if}
+      {#if isRunning}{t('takeout.running')}{:else if savedAs}{t('takeout.done', { name: savedAs })}{/if}
     </span>
   </div>
   {#if work.problem?.reason === 'export-running'}
-    <p class="note bad" role="alert">{word('takeout.busy')}</p>
+    <p class="note bad" role="alert">{t('takeout.busy')}</p>
   {:else if work.problem?.status === 0}
     <div class="note bad" role="alert">
-      <p>{word('takeout.broken')}</p>
-      {#if failure}<p>{word('takeout.reason', { reason: failure })}</p>{/if}
+      <p>{t('takeout.broken')}</p>
+      {#if failure}<p>{t('takeout.reason', { reason: failure })}</p>{/if}
     </div>
   {:else if work.problem}<Refusal problem={work.problem} />{/if}
 </section>

@@ -7,8 +7,7 @@
 </script>
 
 <script lang="ts">
-  import { word } from 'texts:admin-customers';
-  import { word as lists } from 'texts:admin-lists';
+  import { t } from 'texts:admin-customers+admin-lists';
   import type { Detail } from '$admin/imports/customers/headings';
   import { isNegative } from '$admin/imports/customers/marketing';
   import { readable } from '$admin/imports/tickets/when';
@@ -26,12 +25,11 @@
     if (meaning !== 'unsure') onchoose(at, meaning);
   }
   function warningOf({ meaning, heading, isUnsure, forbids, asks }: Column): string {
-    if (asks === PARTNER) return lists('lists.asks.partner');
-    if (asks)
-      return lists('lists.asks', { meaning: menu.fields[asks]?.label() ?? word(`cus.field.${asks as Detail}`) });
-    if (forbids && !meaning.startsWith('refusal')) return word('cus.import.column.forbids');
-    if (isUnsure) return word('cus.import.column.unsure');
-    return meaning.startsWith('consent') && isNegative(heading) ? word('cus.import.column.negative') : '';
+    if (asks === PARTNER) return t('lists.asks.partner');
+    if (asks) return t('lists.asks', { meaning: menu.fields[asks]?.label() ?? t(`cus.field.${asks as Detail}`) });
+    if (forbids && !meaning.startsWith('refusal')) return t('cus.import.column.forbids');
+    if (isUnsure) return t('cus.import.column.unsure');
+    return meaning.startsWith('consent') && isNegative(heading) ? t('cus.import.column.negative') : '';
   }
 </script>
 
@@ -46,16 +44,16 @@
     <label class="field">
       <span>{nameOf(column)}</span>
       <select bind:value={() => (isOpen ? 'unsure' : column.meaning), (meaning) => choose(column, meaning)}>
-        {#if isOpen}<option value="unsure" disabled>{word('cus.import.column.choose')}</option>{/if}
+        {#if isOpen}<option value="unsure" disabled>{t('cus.import.column.choose')}</option>{/if}
         <option value="">{moving('moving.column.none')}</option>
         {#if menu.isOwnOnly}{@render own()}
         {:else}
-          <option value={FILTER}>{lists('lists.filter')}</option>
+          <option value={FILTER}>{t('lists.filter')}</option>
           {#if menu.label}<optgroup label={menu.label}>{@render own()}</optgroup>{/if}
         {/if}
         {#each groups.filter((group) => group !== 'consent' || !column.forbids) as group (group)}
-          <optgroup label={word(`cus.import.menu.${group}`)}>
-            {#each MENU[group] as one (one)}<option value={one}>{word(`cus.field.${one}`)}</option>{/each}
+          <optgroup label={t(`cus.import.menu.${group}`)}>
+            {#each MENU[group] as one (one)}<option value={one}>{t(`cus.field.${one}`)}</option>{/each}
           </optgroup>
         {/each}
       </select>

@@ -1,9 +1,7 @@
 <!-- The steps with which every import begins: the file, its sheet, encoding and headings, and what its columns are. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { word as customers } from 'texts:admin-customers';
-  import { word } from 'texts:admin-lists';
-  import { word as moving } from 'texts:admin-moving';
+  import { t } from 'texts:admin-customers+admin-lists+admin-moving';
   import type { Work } from '$lib/components/work.svelte';
   import FileField from '$admin/kit/FileField.svelte';
   import { CODE_PAGES, type CodePage } from '$admin/shared/spreadsheets/text';
@@ -54,7 +52,7 @@
 
 <svelte:window ondragover={(event) => event.preventDefault()} ondrop={drop} />
 <FileField
-  label={customers('cus.import.file')}
+  label={t('cus.import.file')}
   hint={list.tables ? undefined : hint}
   accept={list.format.accept}
   disabled={work.busy}
@@ -63,7 +61,7 @@
 />
 {#if !list.tables}
   <p>
-    <button class="button quiet" type="button" onclick={() => saveTemplate(template)}>{word('lists.template')}</button>
+    <button class="button quiet" type="button" onclick={() => saveTemplate(template)}>{t('lists.template')}</button>
   </p>
 {:else if !isSettled}
   <form onsubmit={submit} oninput={onchange}>
@@ -72,7 +70,7 @@
       <div class="row">
         {#if list.sheets.length > 1}
           <label class="field">
-            <span>{moving('moving.sheet')}</span>
+            <span>{t('moving.sheet')}</span>
             <select bind:value={() => list.sheet, (sheet) => list.chooseSheet(sheet)}>
               {#each list.sheets as { name }, at (at)}<option value={at}>{name}</option>{/each}
             </select>
@@ -80,16 +78,16 @@
         {/if}
         {#if list.tables.page}
           <label class="field">
-            <span>{moving('moving.page')}</span>
+            <span>{t('moving.page')}</span>
             <select bind:value={() => list.tables?.page, readAs}>
               {#each Object.entries(CODE_PAGES) as [page, name] (page)}
-                <option value={page}>{moving(`moving.page.${name}`)}</option>
+                <option value={page}>{t(`moving.page.${name}`)}</option>
               {/each}
             </select>
           </label>
         {/if}
         <label class="field">
-          <span>{customers('cus.import.header')}</span>
+          <span>{t('cus.import.header')}</span>
           <input
             type="number"
             required
@@ -99,7 +97,7 @@
           />
         </label>
       </div>
-      <h3>{moving('moving.columns')}</h3>
+      <h3>{t('moving.columns')}</h3>
       <ImportColumnFields
         menu={list.menu()}
         columns={columns ?? list.columns}
@@ -108,11 +106,11 @@
       {#if asksFirst}
         <div class="row">
           <label class="field">
-            <span>{moving('moving.first')}</span>
+            <span>{t('moving.first')}</span>
             <select bind:value={() => list.first, (first) => list.chooseFirst(first)}>
-              <option value={undefined} disabled>{customers('cus.import.column.choose')}</option>
-              <option value="day">{moving('moving.first.day')}</option>
-              <option value="month">{moving('moving.first.month')}</option>
+              <option value={undefined} disabled>{t('cus.import.column.choose')}</option>
+              <option value="day">{t('moving.first.day')}</option>
+              <option value="month">{t('moving.first.month')}</option>
             </select>
           </label>
         </div>

@@ -1,7 +1,6 @@
 <!-- What an import has to say about single lines of a file. -->
 <script lang="ts">
-  import { say } from '$lib/i18n/words.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
   import type { Note } from './line-notes';
 
   let { notes }: { notes: Note[] } = $props();
@@ -14,7 +13,7 @@
     {#each notes.slice(0, shown) as { line, text, about }, at (at)}
       <li>
         <div>
-          <strong>{word('cus.import.line', { line })}:</strong>
+          <strong>{t('cus.import.line', { line })}:</strong>
           {text}
           <div class="dim">{about.filter(Boolean).join(' · ')}</div>
         </div>
@@ -22,7 +21,7 @@
     {/each}
   </ul>
   {#if notes.length > shown}<button class="button" type="button" onclick={() => (shown += PAGE)}>
-      {say('more')}
+      {t('more')}
     </button>{/if}
 {/if}
 

@@ -1,7 +1,6 @@
 <!-- The first lines as they will be stored, beside the file's cells. -->
 <script lang="ts" generics="R extends { line: number }">
-  import { word as customers } from 'texts:admin-customers';
-  import { word } from 'texts:admin-lists';
+  import { t } from 'texts:admin-customers+admin-lists';
   import DataTable from '$admin/kit/DataTable.svelte';
   import type { Line } from '$admin/shared/spreadsheets/table';
 
@@ -15,10 +14,10 @@
 </script>
 
 {#if samples.length}
-  <DataTable columns={[word('lists.in_file'), word('lists.stored')]} rows={samples}>
+  <DataTable columns={[t('lists.in_file'), t('lists.stored')]} rows={samples}>
     {#snippet row({ line, name, contact, more })}
       <tr data-sample>
-        <td class="dim">{customers('cus.import.line', { line })}: {cellsOf(line).join(' | ')}</td>
+        <td class="dim">{t('cus.import.line', { line })}: {cellsOf(line).join(' | ')}</td>
         <td>
           <strong>{name}</strong>
           {contact}

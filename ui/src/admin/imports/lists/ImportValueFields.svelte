@@ -1,8 +1,7 @@
 <!-- A menu for each value of a column, in which staff say what it means or leave its lines out. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { word as customers } from 'texts:admin-customers';
-  import { word } from 'texts:admin-lists';
+  import { t } from 'texts:admin-customers+admin-lists';
   import { word as moving } from '$admin/imports/tickets/words';
   import type { Choice } from './list-kind';
   import { FILLED, KEEP, LEAVE_OUT, type Value } from './values';
@@ -22,22 +21,22 @@
   const SHOWN_MAX = 500;
   const grouped = $derived(values.find(({ texts }) => texts)?.texts);
   const filled = $derived(values.filter(({ text }) => text).length > 1 ? 'lists.filled.other' : 'lists.filled');
-  const labelOf = ({ text }: Value) => (text === FILLED ? word(filled) : text || word('lists.empty'));
+  const labelOf = ({ text }: Value) => (text === FILLED ? t(filled) : text || t('lists.empty'));
 </script>
 
 <fieldset class="stack" data-values={name}>
-  <legend><h3>{word(isFilter ? 'lists.status' : 'lists.values', { column: name })}</h3></legend>
+  <legend><h3>{t(isFilter ? 'lists.status' : 'lists.values', { column: name })}</h3></legend>
   <div class="fields">
     {#each values as value (value.key)}
       <label class="field">
         <span>{labelOf(value)} <span class="dim">{moving('moving.lines.count', { n: value.lines })}</span></span>
         <select bind:value={() => value.answer ?? '#open', (answer) => onanswer([value], answer)}>
           {#if value.answer === undefined}
-            <option value="#open" disabled>{customers('cus.import.column.choose')}</option>
+            <option value="#open" disabled>{t('cus.import.column.choose')}</option>
           {/if}
           {#if isFilter}<option value={KEEP}>{moving('moving.lines.import')}</option>{/if}
           {#each choices as { id, name } (id)}<option value={id}>{name}</option>{/each}
-          <option value={LEAVE_OUT}>{word('lists.leave_out')}</option>
+          <option value={LEAVE_OUT}>{t('lists.leave_out')}</option>
         </select>
         {@render hint?.(value)}
       </label>
@@ -45,14 +44,14 @@
   </div>
   {#if grouped}
     <details>
-      <summary>{word('lists.filled.show')}</summary>
+      <summary>{t('lists.filled.show')}</summary>
       <p class="small">{grouped.slice(0, SHOWN_MAX).join(' · ')}{grouped.length > SHOWN_MAX ? ' …' : ''}</p>
     </details>
   {/if}
   {#if open.length > 1}
     <p>
       <button class="button" type="button" onclick={() => onanswer(open, isFilter ? KEEP : LEAVE_OUT)}>
-        {word(isFilter ? 'lists.rest.import' : 'lists.rest.leave_out')}
+        {t(isFilter ? 'lists.rest.import' : 'lists.rest.leave_out')}
       </button>
     </p>
   {/if}

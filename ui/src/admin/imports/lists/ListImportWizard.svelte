@@ -1,8 +1,7 @@
 <!-- Imports any kind of list from a file: its columns and values, the server's preview, and then the import. -->
 <script lang="ts" generics="R extends Row, T extends Run<R>">
   import type { Snippet } from 'svelte';
-  import { word as customers } from 'texts:admin-customers';
-  import { word } from 'texts:admin-lists';
+  import { t } from 'texts:admin-customers+admin-lists';
   import { Work } from '$lib/components/work.svelte';
   import { contactLine } from '$admin/shared/customers/customer';
   import { firstIn } from '$admin/imports/tickets/when';
@@ -110,7 +109,7 @@
         <label class="field">
           <span>{kind.fields.target?.label()}</span>
           <select bind:value={target}>
-            <option value={undefined} disabled>{customers('cus.import.column.choose')}</option>
+            <option value={undefined} disabled>{t('cus.import.column.choose')}</option>
             {#each targets ?? [] as { id, name } (id)}<option value={id}>{name}</option>{/each}
           </select>
         </label>
@@ -119,24 +118,24 @@
     <label class="check">
       <input type="checkbox" bind:checked={households} />
       <span>
-        {customers('cus.import.households')}<br /><span class="dim">{customers('cus.import.households.more')}</span>
+        {t('cus.import.households')}<br /><span class="dim">{t('cus.import.households.more')}</span>
       </span>
     </label>
     {@render options(rows, has)}
     <ImportSampleTable {lines} rows={accepted} {stored} />
-    {#if isOpen}<p class="note warn" data-open>{word('lists.open')}</p>
+    {#if isOpen}<p class="note warn" data-open>{t('lists.open')}</p>
     {:else if !accepted.length}<p class="note warn">{words.nothing}</p>{/if}
     <button class="button" class:main={!run} disabled={!rows.length || isOpen}>
-      {customers('cus.import.check', { n: new Set(rows.map(({ line }) => line)).size })}
+      {t('cus.import.check', { n: new Set(rows.map(({ line }) => line)).size })}
     </button>
   </ImportFileSteps>
   <div class="stack" aria-live="polite">
     {#if run?.isDone}
       {@const { counts, refused, mode } = run}
       {@const action = kind.action(counts.created + counts.completed, run)}
-      <h2>{customers(mode.preview ? 'cus.import.preview' : 'cus.import.done')}</h2>
+      <h2>{t(mode.preview ? 'cus.import.preview' : 'cus.import.done')}</h2>
       <dl class="figures">
-        {#each Object.entries({ ...words.outcomes, refused: customers('cus.outcome.refused') }) as [key, name] (key)}
+        {#each Object.entries({ ...words.outcomes, refused: t('cus.outcome.refused') }) as [key, name] (key)}
           <div>
             <dt>{name}</dt>
             <dd data-count>{key === 'refused' ? refused.length : counts[key as keyof typeof counts]}</dd>
@@ -155,9 +154,9 @@
     {:else if run}
       <label class="row">
         <progress value={run.sent} max={run.rows.length}></progress>
-        {word('lists.progress', { done: run.sent, all: run.rows.length })}
+        {t('lists.progress', { done: run.sent, all: run.rows.length })}
       </label>
-    {:else if work.busy}<progress aria-label={customers('cus.import.file')}></progress>{/if}
+    {:else if work.busy}<progress aria-label={t('cus.import.file')}></progress>{/if}
   </div>
   {#if work.problem}<Refusal problem={work.problem} retry={send} />{/if}
 </div>

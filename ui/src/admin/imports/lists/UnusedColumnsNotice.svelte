@@ -1,8 +1,7 @@
 <!-- Names the columns and sheets that have data and are not imported. -->
 <script lang="ts">
   import { list } from '$lib/i18n/format';
-  import { word } from 'texts:admin-customers';
-  import { word as lists } from 'texts:admin-lists';
+  import { t } from 'texts:admin-customers+admin-lists';
   import type { AnyColumn } from '$admin/imports/customers/columns';
   import { nameOf } from './ImportColumnFields.svelte';
 
@@ -13,16 +12,16 @@
 
 {#if unused.length}
   <section data-unused>
-    <h3>{word('cus.import.unused')}</h3>
+    <h3>{t('cus.import.unused')}</h3>
     <p>{unused.map(nameOf).join(' · ')}</p>
   </section>
 {/if}
 {#if doubtful.length}
-  <p class="note warn">{word('cus.import.unused.marketing', { names: list(doubtful.map(nameOf)) })}</p>
+  <p class="note warn">{t('cus.import.unused.marketing', { names: list(doubtful.map(nameOf)) })}</p>
 {/if}
 {#if sheets.length}{@const names = list(sheets)}
   <p class="note" data-sheets>
-    {hasConsents ? word('cus.import.unused.sheets', { names }) : lists('lists.sheets', { names })}
+    {hasConsents ? t('cus.import.unused.sheets', { names }) : t('lists.sheets', { names })}
   </p>{/if}
 
 <style>

@@ -1,6 +1,5 @@
 // What an import has to say about single lines: why they are left out, whom they join, and what they change.
-import { word as customers } from 'texts:admin-customers';
-import { word } from 'texts:admin-lists';
+import { t } from 'texts:admin-customers+admin-lists';
 import { contactLine } from '$admin/shared/customers/customer';
 import { personKey } from '$admin/imports/customers/refusals';
 import { reasonOf, sharedAddresses } from '$admin/imports/customers/rows';
@@ -29,18 +28,18 @@ export function notesOf<R extends Row, T extends Run<R>>(kind: Kind<R, T>, run: 
     text,
     about: [row.details.name, ...(kind.describe?.(row) ?? []), contactLine(row.details)],
   });
-  const usualWhy = (row: R) => customers(`cus.refused.${reasonOf(row.refused)}`);
+  const usualWhy = (row: R) => t(`cus.refused.${reasonOf(row.refused)}`);
   const leftOut = new Set(run.refused.map(({ line }) => line));
   const rows = run.rows.filter(({ line }) => !leftOut.has(line));
   return [
     ...run.refused.map((row) => note(row, kind.whyRefused(row, usualWhy(row), run))),
     ...run.rows.flatMap((row) => kind.remarksOn?.(row, run).map((text) => note(row, text)) ?? []),
-    ...run.joined.map((row) => note(row, customers('cus.import.joined'))),
+    ...run.joined.map((row) => note(row, t('cus.import.joined'))),
     ...(run.mode.households ? [] : sharedAddresses(rows)).map(({ row, first }) =>
-      note(row, customers('cus.import.shared', { name: first.details.name, line: first.line })),
+      note(row, t('cus.import.shared', { name: first.details.name, line: first.line })),
     ),
     ...(hasOneLineEach ? repeatedPeople(rows) : []).map(({ row, first }) =>
-      note(row, word('lists.repeated', { line: first.line })),
+      note(row, t('lists.repeated', { line: first.line })),
     ),
     ...run.changed.map(({ row, isAdded }) => note(row, isAdded ? added : changed)),
   ];

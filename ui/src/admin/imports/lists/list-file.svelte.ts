@@ -1,6 +1,5 @@
 // The file that staff have chosen to import, and how it is read: its sheet, its headings and its columns.
-import { word } from 'texts:admin-customers';
-import { word as moving } from 'texts:admin-moving';
+import { t } from 'texts:admin-customers+admin-moving';
 import { language } from '$lib/i18n/words.svelte';
 import type { First } from '$admin/imports/tickets/when';
 import { NotASheet, type Sheet } from '$admin/shared/spreadsheets/sheets';
@@ -68,5 +67,5 @@ export class ListFile {
 function whyUnreadable(thrown: unknown): string {
   if (thrown instanceof Unreadable) return thrown.message;
   const why = thrown instanceof NotASheet ? thrown.why : 'other';
-  return why === 'other' ? word('cus.import.unreadable') : moving(`moving.file.${why}`);
+  return why === 'other' ? t('cus.import.unreadable') : t(`moving.file.${why}`);
 }

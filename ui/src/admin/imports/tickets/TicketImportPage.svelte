@@ -1,7 +1,7 @@
 <!-- Imports sold tickets: the file, which performance is which, what has to be created, and the server's check. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { word as lists } from 'texts:admin-lists';
+  import { t } from 'texts:admin-lists';
   import Exact from '$lib/components/Exact.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import { IMPORTED_SHOWTIMES_MAX, IMPORTED_TICKETS_MAX } from '$admin/kit/limits';
@@ -87,7 +87,7 @@
 {/snippet}
 
 <svelte:window onbeforeunload={(event) => (journal.progress || it.created) && event.preventDefault()} />
-<Head title={lists('lists.tickets.import')} back={{ href: '/admin/move-in', name: lists('lists.move_in') }}>
+<Head title={t('lists.tickets.import')} back={{ href: '/admin/move-in', name: t('lists.move_in') }}>
   {#if it.tables && !it.done}
     {#if why}<span class="small dim" id="why" role="status">{why}</span>{/if}
     <button

@@ -3,7 +3,13 @@ import type { Sheet } from '$admin/shared/spreadsheets/sheets';
 import type { Line } from '$admin/shared/spreadsheets/table';
 import { type Column, type Entry, isTicket, MEANT } from '$admin/shared/spreadsheets/columns';
 import { amountKindOf, isOwedHeading, suspectedColumn } from '$admin/shared/spreadsheets/headings';
-import { mayRepeatQuantity, oneForEachSeat, type PriceFor, readingsOfPrice, withPricesFor } from '$admin/shared/spreadsheets/quantities';
+import {
+  mayRepeatQuantity,
+  oneForEachSeat,
+  type PriceFor,
+  readingsOfPrice,
+  withPricesFor,
+} from '$admin/shared/spreadsheets/quantities';
 import { grouped } from './shows';
 import type { Meaning } from '$admin/shared/spreadsheets/statuses';
 

@@ -54,6 +54,8 @@ test.each([
   ['the time of a day and an hour', /new Date\([^(),]*,|(new Date|Date\.parse)\(`[^`]*T[^`Z]*[\d}]`\)/],
 ])('no staff page asks the browser for %s', (_, asks) => {
   // The import of spreadsheets builds times whose offset comes from the file.
-  const found = Object.keys(sources).filter((path) => path !== '/src/admin/imports/tickets/when.ts' && asks.test(sources[path] ?? ''));
+  const found = Object.keys(sources).filter(
+    (path) => path !== '/src/admin/imports/tickets/when.ts' && asks.test(sources[path] ?? ''),
+  );
   expect(found).toEqual([]);
 });

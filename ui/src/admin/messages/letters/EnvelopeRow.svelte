@@ -5,13 +5,13 @@
   import Filled from '$lib/components/Filled.svelte';
   import { houseZone } from '$admin/kit/time/days';
   import { type Envelope, isPosted } from './letters';
-  import { word } from 'texts:admin-post';
+  import { t } from 'texts:admin-post';
 
   type Props = { envelope: Envelope; ontick: (box: HTMLInputElement) => void; onprint: () => void };
   let { envelope, ontick, onprint }: Props = $props();
   const { id, names, address, letters } = $derived(envelope);
   const [{ customer, posted_at }] = $derived(letters);
-  const reasons = $derived([...new Set(letters.map(({ reason }) => word(`post.reason.${reason}`)))]);
+  const reasons = $derived([...new Set(letters.map(({ reason }) => t(`post.reason.${reason}`)))]);
 </script>
 
 <tr data-envelope>
@@ -21,7 +21,7 @@
       <strong id="envelope-{id}">{list(names)}</strong>
     </label>
     {#if posted_at}
-      <div class="small dim"><Filled text={word('post.posted_on')} when={dayShort(posted_at, houseZone)} /></div>
+      <div class="small dim"><Filled text={t('post.posted_on')} when={dayShort(posted_at, houseZone)} /></div>
     {/if}
   </th>
   <td class="whole">
@@ -37,7 +37,7 @@
   </td>
   <td class="n">
     <button class="button" type="button" aria-describedby="envelope-{id}" onclick={onprint}>
-      {word('post.print')}
+      {t('post.print')}
     </button>
   </td>
 </tr>

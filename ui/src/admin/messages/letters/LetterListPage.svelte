@@ -11,10 +11,9 @@
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization } from '$admin/shared/session/session.svelte';
-  import { tell } from 'texts:admin';
   import { type Envelope, envelopesOf, isPosted, type Letter, readLetters, saveLetters, setPosted } from './letters';
   import EnvelopeRow from './EnvelopeRow.svelte';
-  import { word } from 'texts:admin-post';
+  import { t } from 'texts:admin+admin-post';
 
   let { id }: { id: string } = $props();
   const PAGE = 50;
@@ -39,7 +38,7 @@
     const listed = await readLetters(isPast);
     letters.set(listed);
     marked = [];
-    const isSaved = await saveLetters(word('post.file'), isPast);
+    const isSaved = await saveLetters(t('post.file'), isPast);
     if (!isSaved || isPast) return;
     printed = new Set(idsOf(listed));
     store(storageKey, [...printed], visit);
@@ -69,7 +68,7 @@
   }
 </script>
 
-<Head title={tell('nav.post')}>
+<Head title={t('nav.post')}>
   {#if isPast ? envelopes.length > left : left}
     <button
       class="button"
@@ -78,23 +77,23 @@
       aria-disabled={printing.busy}
       onclick={() => printing.busy || printing.do(printAll)}
     >
-      {word('post.print_all')}
+      {t('post.print_all')}
     </button>
   {/if}
 </Head>
-<nav class="tabs" aria-label={tell('nav.post')}>
-  <a href="/admin/post" aria-current={isPast ? undefined : 'page'}>{word('post.waiting')}</a>
-  <a href="/admin/post/posted" aria-current={isPast ? 'page' : undefined}>{word('post.past')}</a>
+<nav class="tabs" aria-label={t('nav.post')}>
+  <a href="/admin/post" aria-current={isPast ? undefined : 'page'}>{t('post.waiting')}</a>
+  <a href="/admin/post/posted" aria-current={isPast ? 'page' : undefined}>{t('post.past')}</a>
 </nav>
-<p class="lead">{word(isPast ? 'post.past.lead' : 'post.lead')}</p>
+<p class="lead">{t(isPast ? 'post.past.lead' : 'post.lead')}</p>
 {#if problem}<Refusal {problem} />{/if}
 <div aria-live="polite">
   {#if printing.busy}
-    <label class="note row"><progress></progress>{word('post.printing')}</label>
+    <label class="note row"><progress></progress>{t('post.printing')}</label>
   {:else if marked.length || toMark.length}
     <div class="note row" class:good={marked.length}>
       <span>
-        {word(marked.length ? 'post.marked' : 'post.printed', {
+        {t(marked.length ? 'post.marked' : 'post.printed', {
           n: envelopesOf(marked.length ? marked : toMark).length,
         })}
       </span>
@@ -105,7 +104,7 @@
         aria-disabled={work.busy}
         onclick={() => work.busy || work.do(markAllOrUndo)}
       >
-        {word(marked.length ? 'post.undo' : 'post.mark_all')}
+        {t(marked.length ? 'post.undo' : 'post.mark_all')}
       </button>
     </div>
   {/if}
@@ -118,26 +117,21 @@
           class="input"
           type="search"
           autocomplete="off"
-          aria-label={word('post.find')}
-          placeholder={word('post.find')}
+          aria-label={t('post.find')}
+          placeholder={t('post.find')}
           bind:value={search}
         />
         {#if !isPast}
           <span class="tag push {left ? 'warn' : 'ok'}" role="status" data-left>
-            {left ? word('post.left', { n: left }) : word('post.none')}
+            {left ? t('post.left', { n: left }) : t('post.none')}
           </span>
         {/if}
       </div>
       <DataTable
         class="cards stacked"
-        columns={[
-          word('post.to'),
-          word('post.address'),
-          word('post.contents'),
-          { name: word('post.print'), class: 'n' },
-        ]}
+        columns={[t('post.to'), t('post.address'), t('post.contents'), { name: t('post.print'), class: 'n' }]}
         rows={found}
-        empty={word('post.find.none')}
+        empty={t('post.find.none')}
         pageSize={PAGE}
       >
         {#snippet row(envelope)}
@@ -146,7 +140,7 @@
       </DataTable>
     </section>
   {:else}
-    <div class="card empty"><h2>{word(isPast ? 'post.past.none' : 'post.none')}</h2></div>
+    <div class="card empty"><h2>{t(isPast ? 'post.past.none' : 'post.none')}</h2></div>
   {/if}
 </Loaded>
 

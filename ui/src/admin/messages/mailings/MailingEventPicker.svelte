@@ -8,7 +8,7 @@
   import { Query } from '$admin/kit/query.svelte';
   import { groupBy } from '$admin/shared/orders/ticket-groups';
   import { every } from '$admin/shared/showtimes/programme';
-  import { word } from 'texts:admin-audience';
+  import { t } from 'texts:admin-audience';
 
   const events = Query.of(async () => {
     const all = await every({ from: new Date(cluster.now()).toISOString(), state: 'on_sale,closed,postponed' });
@@ -19,13 +19,13 @@
 <Loaded of={events}>
   {#snippet children(next)}
     {#if next.length}
-      <DataTable class="" columns={[word('audience.event'), word('audience.next')]} rows={next}>
+      <DataTable class="" columns={[t('audience.event'), t('audience.next')]} rows={next}>
         {#snippet row(one)}
           <tr>
             <th scope="row"><a href="/admin/audience/{one.id}">{one.title}</a></th><td><Exact text={whenOf(one)} /></td>
           </tr>
         {/snippet}
       </DataTable>
-    {:else}<p class="dim">{word('audience.no_events')}</p>{/if}
+    {:else}<p class="dim">{t('audience.no_events')}</p>{/if}
   {/snippet}
 </Loaded>

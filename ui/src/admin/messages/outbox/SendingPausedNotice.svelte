@@ -5,7 +5,7 @@
   import { repeat } from '$admin/kit/repeat.svelte';
   import NoMailServerNotice from './NoMailServerNotice.svelte';
   import { loadSending } from './sending-status';
-  import { type Key as OutboxKey, word } from 'texts:admin-outbox';
+  import { type Key as OutboxKey, t } from 'texts:admin-outbox';
 
   const EVERY_MS = 10_000;
   let pauses: Schemas['SendingPause'][] = $state.raw([]);
@@ -19,12 +19,12 @@
 <NoMailServerNotice />
 {#each pauses as { way, cause, reply, since } (way)}
   <section class="note bad" aria-labelledby="paused-{way}" data-paused={way}>
-    <h2 id="paused-{way}">{word(`outbox.paused.${way}` as OutboxKey)}</h2>
+    <h2 id="paused-{way}">{t(`outbox.paused.${way}` as OutboxKey)}</h2>
     <p>
-      {word(`outbox.paused.${cause}` as OutboxKey)}
-      {word('outbox.paused.kept', { when: dateTime(since) })}
+      {t(`outbox.paused.${cause}` as OutboxKey)}
+      {t('outbox.paused.kept', { when: dateTime(since) })}
     </p>
-    <p class="small">{word('outbox.paused.reply')} <code translate="no">{reply}</code></p>
+    <p class="small">{t('outbox.paused.reply')} <code translate="no">{reply}</code></p>
   </section>
 {/each}
 

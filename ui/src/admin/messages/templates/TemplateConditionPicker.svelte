@@ -1,7 +1,7 @@
 <!-- Adds a part to a template that is only shown in some cases. -->
 <script lang="ts">
   import type { Fields } from './template-fields';
-  import { tell } from 'texts:admin-messages';
+  import { t } from 'texts:admin-messages';
 
   type Props = { fields: Fields; variables: string[]; onadd: (test: string, hasElse: boolean) => void };
   let { fields, variables, onadd }: Props = $props();
@@ -11,16 +11,16 @@
 </script>
 
 <details>
-  <summary>{tell('sometimes')}</summary>
+  <summary>{t('sometimes')}</summary>
   <div class="stack">
-    <p class="small">{tell('sometimes.hint')}</p>
+    <p class="small">{t('sometimes.hint')}</p>
     <label class="field">
-      <span>{tell('sometimes.if')}</span>
+      <span>{t('sometimes.if')}</span>
       <select bind:value={test}>
         {#each tests as one (one)}<option value={one}>{fields.condition(one)}</option>{/each}
       </select>
     </label>
-    <label class="check"><input type="checkbox" bind:checked={hasElse} />{tell('sometimes.else')}</label>
-    <button class="button" type="button" onclick={() => test && onadd(test, hasElse)}>{tell('sometimes.add')}</button>
+    <label class="check"><input type="checkbox" bind:checked={hasElse} />{t('sometimes.else')}</label>
+    <button class="button" type="button" onclick={() => test && onadd(test, hasElse)}>{t('sometimes.add')}</button>
   </div>
 </details>

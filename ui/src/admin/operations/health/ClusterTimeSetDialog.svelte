@@ -5,7 +5,7 @@
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { when } from '$admin/operations/services/status-text';
-  import { word } from 'texts:admin-health';
+  import { t } from 'texts:admin-health';
 
   type Effect = keyof Schemas['ClusterTimeEffects'];
   let { onclose }: { onclose: () => void } = $props();
@@ -20,27 +20,20 @@
   }
 </script>
 
-<ActionDialog
-  title={word('system.time.ask')}
-  does={word('system.time.set')}
-  grave
-  ready={!!change}
-  run={set}
-  onno={onclose}
->
+<ActionDialog title={t('system.time.ask')} does={t('system.time.set')} grave ready={!!change} run={set} onno={onclose}>
   {#if preview && change}
     {@const now = preview.time.cluster_time}
-    <p>{word('system.time.change', { from: when(now), to: when(new Date(Date.parse(now) + change).toISOString()) })}</p>
+    <p>{t('system.time.change', { from: when(now), to: when(new Date(Date.parse(now) + change).toISOString()) })}</p>
     {#if effects.length}
       <ul>
-        {#each effects as [effect, count] (effect)}<li>{word(`system.time.${effect}`, { count })}</li>{/each}
+        {#each effects as [effect, count] (effect)}<li>{t(`system.time.${effect}`, { count })}</li>{/each}
       </ul>
     {:else}
-      <p>{word('system.time.no_effects')}</p>
+      <p>{t('system.time.no_effects')}</p>
     {/if}
-    <p>{word('system.time.sure')}</p>
+    <p>{t('system.time.sure')}</p>
   {:else if preview}
-    <p>{word(preview.time.condition === 'right' ? 'system.time.right.more' : 'system.time.undecided.more')}</p>
+    <p>{t(preview.time.condition === 'right' ? 'system.time.right.more' : 'system.time.undecided.more')}</p>
   {/if}
   {#if problem}<Refusal {problem} retry={clocks.reload} />{/if}
 </ActionDialog>

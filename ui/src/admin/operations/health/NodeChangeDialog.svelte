@@ -10,7 +10,7 @@
   import { Work } from '$lib/components/work.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { word } from 'texts:admin-health';
+  import { t } from 'texts:admin-health';
 
   type Props = Proposal & { nodes: Schemas['NodeHealth'][]; reload: () => Promise<void>; onclose: () => void };
   let { action, node, name, nodes, reload, onclose }: Props = $props();
@@ -36,18 +36,12 @@
   const onyes = () => work.do(() => send().then(reload).then(onclose));
 </script>
 
-<Confirm
-  title={word(`sure.${action}`, { node: name })}
-  does={word(`node.${action}`)}
-  busy={work.busy}
-  {onyes}
-  onno={onclose}
->
+<Confirm title={t(`sure.${action}`, { node: name })} does={t(`node.${action}`)} busy={work.busy} {onyes} onno={onclose}>
   {#if action === 'drain' && isNeeded}
-    <p class="note warn">{word('system.nodes.needed')}</p>
+    <p class="note warn">{t('system.nodes.needed')}</p>
   {:else}
-    <p>{word(`sure.${action}.more`, { node: name, n: Math.floor(others.length / 2) + 1 })}</p>
+    <p>{t(`sure.${action}.more`, { node: name, n: Math.floor(others.length / 2) + 1 })}</p>
   {/if}
-  {#if action === 'remove' && isLeader}<p class="strong">{word('sure.remove.leader')}</p>{/if}
+  {#if action === 'remove' && isLeader}<p class="strong">{t('sure.remove.leader')}</p>{/if}
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>

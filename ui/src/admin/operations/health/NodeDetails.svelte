@@ -9,7 +9,7 @@
   import { repeat } from '$admin/kit/repeat.svelte';
   import { when } from '$admin/operations/services/status-text';
   import type { Proposal } from './NodeChangeDialog.svelte';
-  import { word } from 'texts:admin-health';
+  import { t } from 'texts:admin-health';
 
   let { propose }: { propose: (proposal: Proposal) => void } = $props();
   const EVERY_MS = 1_000;
@@ -58,9 +58,9 @@
     <table class="list-table cards">
       <thead>
         <tr>
-          <th scope="col">{word('system.node')}</th>
-          {#each FIGURES as figure (figure)}<th scope="col" class="n">{word(`node.${figure}`)}</th>{/each}
-          <th scope="col"><span class="vh">{word('system.manage')}</span></th>
+          <th scope="col">{t('system.node')}</th>
+          {#each FIGURES as figure (figure)}<th scope="col" class="n">{t(`node.${figure}`)}</th>{/each}
+          <th scope="col"><span class="vh">{t('system.manage')}</span></th>
         </tr>
       </thead>
       <tbody>
@@ -72,12 +72,12 @@
               {target.name}<br /><span class="small dim">{node.address} · {node.id}</span>
             </th>
             {#each FIGURES as figure (figure)}
-              <td class="n" data-name={word(`node.${figure}`)}>{number(figures[figure])}</td>
+              <td class="n" data-name={t(`node.${figure}`)}>{number(figures[figure])}</td>
             {/each}
             <td class="n whole">
               <span class="acts">
                 <button type="button" onclick={() => propose({ action: 'remove', ...target })}>
-                  {word('node.remove')}
+                  {t('node.remove')}
                 </button>
               </span>
             </td>
@@ -88,23 +88,23 @@
   </div>
   <form class="stack" onsubmit={add}>
     <p class="small dim">
-      {word('cluster.term')}: {number(cluster.term)} · {word('cluster.committed')}: {number(cluster.committed)}
+      {t('cluster.term')}: {number(cluster.term)} · {t('cluster.committed')}: {number(cluster.committed)}
     </p>
     <Field
       verbatim
-      label={word('node.address')}
-      hint={word('node.address.hint')}
+      label={t('node.address')}
+      hint={t('node.address.hint')}
       required
       placeholder="10.0.0.4:9980"
       bind:value={address}
     />
-    <button class="button">{word('node.add')}</button>
-    <h3>{word('cluster.changes')}</h3>
+    <button class="button">{t('node.add')}</button>
+    <h3>{t('cluster.changes')}</h3>
     <ol class="plain changes" aria-live="polite">
       {#each history as change (change)}
-        <li><span class="dim">{when(change.at, 'medium')}</span> {word(change.key, change.values)}</li>
+        <li><span class="dim">{when(change.at, 'medium')}</span> {t(change.key, change.values)}</li>
       {:else}
-        <li class="dim">{word('cluster.changes.none')}</li>
+        <li class="dim">{t('cluster.changes.none')}</li>
       {/each}
     </ol>
   </form>

@@ -5,7 +5,7 @@
   import { language } from '$lib/i18n/words.svelte';
   import NodeChangeDialog, { type NodeAction, type Proposal } from './NodeChangeDialog.svelte';
   import NodeDetails from './NodeDetails.svelte';
-  import { word } from 'texts:admin-health';
+  import { t } from 'texts:admin-health';
 
   type Node = Schemas['NodeHealth'];
   let { nodes, reload }: { nodes: Node[]; reload: () => Promise<void> } = $props();
@@ -16,7 +16,7 @@
   const number = (value: number, options: Intl.NumberFormatOptions) =>
     new Intl.NumberFormat(language(), options).format(value);
   const name = (node: Node) => node.public_url.replace(/^\w+:\/\//, '');
-  const role = (node: Node) => word(`role.${node.role as 'leader' | 'follower' | 'learner'}`);
+  const role = (node: Node) => t(`role.${node.role as 'leader' | 'follower' | 'learner'}`);
   const clock = ({ clock_offset_ms: ms }: Node) =>
     typeof ms === 'number'
       ? `${number(ms / 1_000, { maximumFractionDigits: 1, signDisplay: 'exceptZero' })}\u00a0s`
@@ -36,35 +36,35 @@
 
 <section class="card" aria-labelledby="nodes">
   <header>
-    <h2 id="nodes">{word('system.nodes')}</h2>
+    <h2 id="nodes">{t('system.nodes')}</h2>
   </header>
   <div class="table-scroll">
     <table class="list-table cards">
       <thead>
         <tr>
-          <th scope="col">{word('system.node')}</th>
-          <th scope="col">{word('system.status')}</th>
-          <th scope="col">{word('system.role')}</th>
-          <th scope="col">{word('system.version')}</th>
-          <th scope="col" class="n">{word('system.clock')}</th>
-          <th scope="col" class="n">{word('system.disk')}</th>
-          <th scope="col"><span class="vh">{word('system.manage')}</span></th>
+          <th scope="col">{t('system.node')}</th>
+          <th scope="col">{t('system.status')}</th>
+          <th scope="col">{t('system.role')}</th>
+          <th scope="col">{t('system.version')}</th>
+          <th scope="col" class="n">{t('system.clock')}</th>
+          <th scope="col" class="n">{t('system.disk')}</th>
+          <th scope="col"><span class="vh">{t('system.manage')}</span></th>
         </tr>
       </thead>
       <tbody>
         {#each nodes as node (node.id)}
           <tr data-node={node.id} data-role={node.role}>
             <th scope="row">{name(node)}</th>
-            <td><span class="tag {TONES[node.state]}">{word(`system.state.${node.state}`)}</span></td>
+            <td><span class="tag {TONES[node.state]}">{t(`system.state.${node.state}`)}</span></td>
             <td>{role(node)}</td>
-            <td data-name={word('system.version')}>{node.version ?? '–'}</td>
-            <td class="n" data-name={word('system.clock')}>{clock(node)}</td>
-            <td class="n" data-name={word('system.disk')}>{disk(node)}</td>
+            <td data-name={t('system.version')}>{node.version ?? '–'}</td>
+            <td class="n" data-name={t('system.clock')}>{clock(node)}</td>
+            <td class="n" data-name={t('system.disk')}>{disk(node)}</td>
             <td class="n whole">
               <span class="acts">
                 {#each actions(node) as action (action)}
                   <button type="button" onclick={() => (proposal = { action, node: node.id, name: name(node) })}>
-                    {word(`node.${action}`)}
+                    {t(`node.${action}`)}
                   </button>
                 {/each}
               </span>
@@ -75,7 +75,7 @@
     </table>
   </div>
   <details bind:open={isOpen}>
-    <summary>{word('system.nodes.details')}</summary>
+    <summary>{t('system.nodes.details')}</summary>
     {#if isOpen}<NodeDetails propose={(next: Proposal) => (proposal = next)} />{/if}
   </details>
 </section>

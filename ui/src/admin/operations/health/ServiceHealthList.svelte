@@ -5,10 +5,8 @@
   import { method } from '$admin/shared/payments/method';
   import { mailStanding, type Standing, when } from '$admin/operations/services/status-text';
   import ServiceStatusBadge from '$admin/operations/services/ServiceStatusBadge.svelte';
-  import { word as serviceWord } from 'texts:admin-services';
   import { organization } from '$admin/shared/session/session.svelte';
-  import { tell } from 'texts:admin';
-  import { word } from 'texts:admin-health';
+  import { t } from 'texts:admin+admin-health+admin-services';
 
   type Props = {
     health: Schemas['ClusterHealth'];
@@ -20,18 +18,18 @@
   let { health, mail, time, onsettime }: Props = $props();
 
   const has = (prefix: string) => health.conditions.some(({ kind }) => kind.startsWith(prefix));
-  const attention = (): Standing => ({ text: word('system.attention'), tone: 'bad' });
+  const attention = (): Standing => ({ text: t('system.attention'), tone: 'bad' });
   const expiresAt = $derived(health.nodes.flatMap((node) => node.certificate_expires_at ?? []).sort()[0]);
   const recipients = $derived(health.alert_recipients.join(', '));
   const payments: Standing = $derived.by(() => {
     if (has('payments')) return attention();
-    if (!method.name) return { text: serviceWord('services.off'), tone: '' };
-    if (method.test || method.name === 'mock') return { text: serviceWord('services.stripe.test'), tone: 'warn' };
-    return { text: serviceWord('services.on'), tone: 'ok' };
+    if (!method.name) return { text: t('services.off'), tone: '' };
+    if (method.test || method.name === 'mock') return { text: t('services.stripe.test'), tone: 'warn' };
+    return { text: t('services.on'), tone: 'ok' };
   });
   const alerts: Standing = $derived.by(() => {
-    if (!health.has_mail_server || !recipients) return { text: serviceWord('services.off'), tone: 'warn' };
-    return has('mail') ? attention() : { text: serviceWord('services.on'), tone: 'ok' };
+    if (!health.has_mail_server || !recipients) return { text: t('services.off'), tone: 'warn' };
+    return has('mail') ? attention() : { text: t('services.on'), tone: 'ok' };
   });
 </script>
 
@@ -45,45 +43,45 @@
 {/snippet}
 {#snippet setTime()}
   <button class="button" type="button" onclick={onsettime}>
-    {word(time?.condition === 'leap' ? 'system.time.confirm' : 'system.time.set')}…
+    {t(time?.condition === 'leap' ? 'system.time.confirm' : 'system.time.set')}…
   </button>
 {/snippet}
 
 <section class="card" aria-labelledby="service-list">
   <header>
-    <h2 id="service-list">{tell('nav.services')}</h2>
-    <a class="push" href="/admin/services">{word('system.services')}</a>
+    <h2 id="service-list">{t('nav.services')}</h2>
+    <a class="push" href="/admin/services">{t('system.services')}</a>
   </header>
   <ul class="plain todo">
     {#if time}
       {@const condition = time.condition as TimeCondition}
       {@render row(
-        word('system.time'),
-        { text: word(`system.time.${condition}`), tone: condition === 'right' ? 'ok' : 'warn' },
-        word(`system.time.${condition}.more`),
+        t('system.time'),
+        { text: t(`system.time.${condition}`), tone: condition === 'right' ? 'ok' : 'warn' },
+        t(`system.time.${condition}.more`),
         time.change_ms ? setTime : undefined,
       )}
     {/if}
     {#if expiresAt || has('certificate')}
       {@render row(
-        word('system.certificate'),
-        has('certificate') ? attention() : { text: word('system.certificate.valid'), tone: 'ok' },
-        expiresAt ? word('system.certificate.until', { when: when(expiresAt) }) : '',
+        t('system.certificate'),
+        has('certificate') ? attention() : { text: t('system.certificate.valid'), tone: 'ok' },
+        expiresAt ? t('system.certificate.until', { when: when(expiresAt) }) : '',
       )}
     {/if}
     {#if mail}
       {@const { last_sent_at: last, waiting } = mail.outbox}
       {@render row(
-        serviceWord('services.mail'),
+        t('services.mail'),
         mailStanding(mail),
-        word(last ? 'system.mail.last' : 'system.mail.never', { when: last ? when(last) : '', count: waiting }),
+        t(last ? 'system.mail.last' : 'system.mail.never', { when: last ? when(last) : '', count: waiting }),
       )}
     {/if}
-    {#if organization()}{@render row(tell('nav.payments'), payments, method.name ?? '')}{/if}
+    {#if organization()}{@render row(t('nav.payments'), payments, method.name ?? '')}{/if}
     {@render row(
-      word('system.alerts'),
+      t('system.alerts'),
       alerts,
-      word(
+      t(
         !health.has_mail_server ? 'system.alerts.no_server' : recipients ? 'system.alerts.to' : 'system.alerts.nobody',
         {
           addresses: recipients,

@@ -12,11 +12,10 @@
   import { backupStanding, when } from '$admin/operations/services/status-text';
   import { serviceStatus } from '$admin/operations/services/status.svelte';
   import ServiceStatusBadge from '$admin/operations/services/ServiceStatusBadge.svelte';
-  import { word as serviceWord } from 'texts:admin-services';
   import NodeTable from './NodeTable.svelte';
   import ServiceHealthList from './ServiceHealthList.svelte';
   import ClusterTimeSetDialog from './ClusterTimeSetDialog.svelte';
-  import { word } from 'texts:admin-health';
+  import { t } from 'texts:admin-health+admin-services';
 
   let { id: _ }: { id: string } = $props();
   const EVERY_MS = 5_000;
@@ -70,7 +69,7 @@
   <span lang={own ? undefined : 'en'}>{own ?? english}</span>
 {/snippet}
 
-<Head title={word('system')} />
+<Head title={t('system')} />
 {#if problem}<Refusal {problem} />{/if}
 {#if health}
   <div class="stack">
@@ -86,29 +85,29 @@
     {/if}
     {#if health.conditions.length}
       <section class="card" aria-labelledby="attention">
-        <header><h2 id="attention">{word('system.attention')}</h2></header>
+        <header><h2 id="attention">{t('system.attention')}</h2></header>
         <ul class="plain">
           {#each health.conditions as condition (`${condition.kind} ${condition.node ?? ''}`)}
             {@const { kind, node, urgent, since, detail } = condition}
             {@const page = PAGES[kind.replace(/_.*/, '')]}
             <li data-condition={kind}>
               <span class="tag" class:bad={urgent} class:warn={!urgent}>
-                {word(urgent ? 'system.urgent' : 'system.soon')}
+                {t(urgent ? 'system.urgent' : 'system.soon')}
               </span>
               <div>
                 <h3>{@render text(kind, condition.title)}{node ? `: ${name(node)}` : ''}</h3>
                 <p>{@render text(`${kind}.means`, condition.consequence)}</p>
                 <p class="small dim">
-                  {word('system.since', { when: when(since) })}
+                  {t('system.since', { when: when(since) })}
                   <span lang="en">{detail}</span>
                 </p>
               </div>
               <p class="remedy">{@render text(`${kind}.remedy`, condition.remedy)}</p>
               {#if page}
-                <a class="button" href={page}>{word('system.fix')}</a>
+                <a class="button" href={page}>{t('system.fix')}</a>
               {:else if kind.startsWith('cluster_time') && time?.change_ms}
                 <button class="button" type="button" onclick={() => (isSettingTime = true)}>
-                  {word(time.condition === 'leap' ? 'system.time.confirm' : 'system.time.set')}…
+                  {t(time.condition === 'leap' ? 'system.time.confirm' : 'system.time.set')}…
                 </button>
               {/if}
             </li>
@@ -116,7 +115,7 @@
         </ul>
       </section>
     {:else}
-      <p class="note good" role="status">{word('system.well')}</p>
+      <p class="note good" role="status">{t('system.well')}</p>
     {/if}
     <NodeTable nodes={health.nodes} reload={loadHealth} />
     <div class="cols beside">
@@ -124,10 +123,12 @@
       {#if backup}
         <section class="card" aria-labelledby="backup-title">
           <header>
-            <h2 id="backup-title">{serviceWord('services.backup')}</h2>
-            <ServiceStatusBadge standing={isUnusable ? { text: word('system.unusable'), tone: 'bad' } : backupStanding(backup)} />
+            <h2 id="backup-title">{t('services.backup')}</h2>
+            <ServiceStatusBadge
+              standing={isUnusable ? { text: t('system.unusable'), tone: 'bad' } : backupStanding(backup)}
+            />
             <a class="push" href="/admin/services#backup">
-              {serviceWord(backup.target ? 'services.change' : 'services.backup.set_up')}
+              {t(backup.target ? 'services.change' : 'services.backup.set_up')}
             </a>
           </header>
           <div class="in stack"><BackupStatusDetails status={backup} /></div>

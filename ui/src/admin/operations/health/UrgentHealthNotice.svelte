@@ -3,7 +3,7 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { sayIf } from '$lib/i18n/words.svelte';
   import { repeat } from '$admin/kit/repeat.svelte';
-  import { word } from 'texts:admin-health';
+  import { t } from 'texts:admin-health';
 
   const EVERY_MS = 15_000;
   let titles: string[] = $state.raw([]);
@@ -21,11 +21,11 @@
 
 {#if titles.length}
   <section class="note bad" aria-labelledby="urgent-conditions" data-urgent>
-    <h2 id="urgent-conditions">{word('system.attention')}</h2>
+    <h2 id="urgent-conditions">{t('system.attention')}</h2>
     <ul>
       {#each titles as title (title)}<li>{title}</li>{/each}
     </ul>
-    <p><a class="button" href="/admin/health">{word('system.details')}</a></p>
+    <p><a class="button" href="/admin/health">{t('system.details')}</a></p>
   </section>
 {/if}
 

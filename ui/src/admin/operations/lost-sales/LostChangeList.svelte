@@ -4,7 +4,6 @@
   import { SvelteMap } from 'svelte/reactivity';
   import { client, given } from '$lib/api/client';
   import { type Problem, problemOf } from '$lib/api/problem';
-  import { say } from '$lib/i18n/words.svelte';
   import { here } from '$lib/navigation/router.svelte';
   import { count } from '$admin/kit/money/format';
   import { hrefOf, mayOpen } from '$admin/shared/navigation/places';
@@ -15,7 +14,7 @@
   import { type Change, decide, LISTS, pageOf } from './changes';
   import LostChangeText from './LostChangeText.svelte';
   import type { Search } from '$admin/shared/lost-sales/sales';
-  import { word } from 'texts:admin-lost-sales';
+  import { t } from 'texts:admin-lost-sales';
 
   let { search, reload }: { search: Search; reload: () => Promise<void> } = $props();
   const shown = $derived(LISTS.find((one) => one === new URLSearchParams(here.query).get('state')) ?? 'open');
@@ -74,16 +73,16 @@
   }
 </script>
 
-<section class="card" aria-label={word('lost.tab.changes')}>
+<section class="card" aria-label={t('lost.tab.changes')}>
   <div class="filters">
     <div class="either">
       {#each LISTS as name (name)}
         <a href="/admin/lost-sales/changes?state={name}" aria-current={name === shown ? 'true' : undefined}>
-          {word(`lost.changes.${name}`)} ({count(search.changes[name])})
+          {t(`lost.changes.${name}`)} ({count(search.changes[name])})
         </a>
       {/each}
     </div>
-    {#if shown === 'open' && search.changes.open}<span class="dim">{word('lost.changes.lead')}</span>{/if}
+    {#if shown === 'open' && search.changes.open}<span class="dim">{t('lost.changes.lead')}</span>{/if}
   </div>
   {#if list.problem}<div class="in"><Refusal problem={list.problem} retry={() => list.load()} /></div>{/if}
   <ul class="plain">
@@ -95,18 +94,18 @@
         <LostChangeText {change} id="deed-{id}" />
         <div class="row">
           {#if is === 'repeated'}
-            <span class="tag ok" id="repeated-{id}" tabindex="-1">{word('lost.changes.repeated')}</span>
+            <span class="tag ok" id="repeated-{id}" tabindex="-1">{t('lost.changes.repeated')}</span>
           {:else}
             {#if is === 'open'}
               <span class="acts">
                 {#if change.can_repeat}
                   <button type="button" aria-describedby="deed-{id}" onclick={() => (repeats = change)}>
-                    {word('lost.changes.repeat')}…
+                    {t('lost.changes.repeat')}…
                   </button>
                 {/if}
                 {#if mayOpen(page, viewer())}
-                  <a href={hrefOf(page)} aria-describedby="deed-{id}">{word('lost.changes.enter')}</a>
-                {:else}<span class="dim">{word('lost.changes.ask')}</span>{/if}
+                  <a href={hrefOf(page)} aria-describedby="deed-{id}">{t('lost.changes.enter')}</a>
+                {:else}<span class="dim">{t('lost.changes.ask')}</span>{/if}
               </span>
             {/if}
             <label class="check">
@@ -114,25 +113,25 @@
                 type="checkbox"
                 aria-describedby="deed-{id}"
                 bind:checked={() => is === 'done', (isDone) => setDone(change, isDone)}
-              />{word('lost.changes.done')}
+              />{t('lost.changes.done')}
             </label>
           {/if}
         </div>
         {#if is === 'waiting' && change.waits_for}
-          <p class="note small whole">{word(`lost.changes.waits.${change.waits_for}`)}</p>
+          <p class="note small whole">{t(`lost.changes.waits.${change.waits_for}`)}</p>
         {/if}
         {#if refused?.id === id}<div class="whole"><Refusal problem={refused.problem} /></div>{/if}
       </li>
     {:else}
-      {#if list.items}<li class="dim">{word(search.log_read ? 'lost.changes.none' : 'lost.changes.unread')}</li>{/if}
+      {#if list.items}<li class="dim">{t(search.log_read ? 'lost.changes.none' : 'lost.changes.unread')}</li>{/if}
     {/each}
   </ul>
   {#if list.next || tickable.length > 1}
     <footer class="row">
-      {#if list.next}<button class="button" type="button" onclick={() => list.more()}>{say('more')}</button>{/if}
+      {#if list.next}<button class="button" type="button" onclick={() => list.more()}>{t('more')}</button>{/if}
       {#if tickable.length > 1}
         <button class="button" type="button" onclick={() => (ticksAll = tickable)}>
-          {word('lost.changes.all', { n: tickable.length })}…
+          {t('lost.changes.all', { n: tickable.length })}…
         </button>
       {/if}
     </footer>
@@ -142,20 +141,20 @@
   {@const change = repeats}
   {@const isErasure = change.action.endsWith('_erased') || change.action === 'account_deleted'}
   <ActionDialog
-    title={word('lost.changes.repeat.title')}
-    does={word('lost.changes.repeat')}
+    title={t('lost.changes.repeat.title')}
+    does={t('lost.changes.repeat')}
     grave={isErasure}
     run={(headers) => repeat(change, headers)}
     onno={() => (repeats = undefined)}
   >
     <LostChangeText {change} />
-    <p>{word(isErasure ? 'lost.changes.repeat.erasure' : 'lost.changes.repeat.more')}</p>
+    <p>{t(isErasure ? 'lost.changes.repeat.erasure' : 'lost.changes.repeat.more')}</p>
   </ActionDialog>
 {:else if ticksAll}
   {@const changes = ticksAll}
-  {@const does = word('lost.changes.all', { n: changes.length })}
+  {@const does = t('lost.changes.all', { n: changes.length })}
   <ActionDialog title={does} {does} run={() => tickAll(changes)} onno={() => (ticksAll = undefined)}>
-    <p>{word('lost.changes.all.more')}</p>
+    <p>{t('lost.changes.all.more')}</p>
   </ActionDialog>
 {/if}
 

@@ -6,13 +6,13 @@
   import { dateTime, houseZone } from '$admin/kit/time/days';
   import { actorOf, sentence } from '$admin/identity/audit/entry-text';
   import type { Change } from './changes';
-  import { word } from 'texts:admin-lost-sales';
+  import { t } from 'texts:admin-lost-sales';
 
   let { change, id }: { change: Change; id?: string } = $props();
   const { action, name, performance, people } = $derived(change);
   const isOwn = $derived(change.actor === 'buyer');
   const text = $derived.by(() => {
-    const who = people[0]?.name || word('lost.changes.customer');
+    const who = people[0]?.name || t('lost.changes.customer');
     // Somebody who made their own account may have been lost with it.
     const actorName = isOwn ? who : (change.actor_name ?? (change.actor === change.object ? change.object_name : null));
     const named = { ...change, actor_name: actorName ?? null };
@@ -31,11 +31,11 @@
     <strong>{text}</strong>
     {#if performance}<Exact text="({dateTime(performance.starts_at, performance.zone)})" />
     {:else if change.object_name && /^(ord|tkt)_/.test(change.object)}<Exact text="({change.object_name})" />{/if}
-    {#if isOwn}<span class="tag">{word('lost.changes.own')}</span>{/if}
+    {#if isOwn}<span class="tag">{t('lost.changes.own')}</span>{/if}
   </p>
   {#each people as person, index (index)}
-    {@const erased = word(person.customer ? 'lost.changes.whose' : 'lost.changes.erased')}
-    {@const label = person.name === null ? erased : person.name || word('lost.nameless')}
+    {@const erased = t(person.customer ? 'lost.changes.whose' : 'lost.changes.erased')}
+    {@const label = person.name === null ? erased : person.name || t('lost.nameless')}
     <p>
       {#if person.customer}<a href="/admin/customer/{person.customer}">{label}</a>{:else}{label}{/if}
       {#if person.email && person.email !== label}<span class="dim"><Exact text={person.email} /></span>{/if}

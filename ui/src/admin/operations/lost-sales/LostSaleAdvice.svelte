@@ -6,7 +6,7 @@
   import type { Wait } from './decision-order';
   import { isSale, isUnbooked, listPlaces, orderOf, type Sale } from '$admin/shared/lost-sales/sales';
   import { isMasked } from '$admin/selling/gift-vouchers/masked-code';
-  import { word } from 'texts:admin-lost-sales';
+  import { t } from 'texts:admin-lost-sales';
 
   /** `hasExchange` says that the list has an exchange of this order. */
   let { sale, wait, hasExchange }: { sale: Sale; wait: Wait | undefined; hasExchange: boolean } = $props();
@@ -20,14 +20,14 @@
   );
 
   function reason(): string {
-    if (wait === 'seats') return word('lost.obstacle.places_taken.for_now');
-    if (exchange && obstacle === 'showtime_changed') return word('lost.obstacle.showtime_changed.exchange');
+    if (wait === 'seats') return t('lost.obstacle.places_taken.for_now');
+    if (exchange && obstacle === 'showtime_changed') return t('lost.obstacle.showtime_changed.exchange');
     return sayIf(`lost.obstacle.${obstacle}`) ?? '';
   }
 
   function wayOut(): string {
-    if (sale.can_refund) return word(exchange ? 'lost.way.refund.exchange' : 'lost.way.refund');
-    return word(sale.paid ? 'lost.way.by_hand' : 'lost.way.unpaid');
+    if (sale.can_refund) return t(exchange ? 'lost.way.refund.exchange' : 'lost.way.refund');
+    return t(sale.paid ? 'lost.way.by_hand' : 'lost.way.unpaid');
   }
 </script>
 
@@ -37,25 +37,25 @@
 {:else if !isUnbooked(sale)}
   {sayIf(`lost.change.${sale.kind}`)}
 {:else if !obstacle}
-  <Filled text={word('lost.promised.more')} amount={money(promised)} />
+  <Filled text={t('lost.promised.more')} amount={money(promised)} />
 {:else if hasExchange}
-  {word('lost.after_exchange')}
+  {t('lost.after_exchange')}
 {:else}
-  {#if refunded.amount}<Filled text={word('lost.unbooked.more')} amount={money(refunded)} />{/if}
-  {#if promised.amount}<Filled text={word('lost.promised.stuck')} amount={money(promised)} />{/if}
-  {#if invoicePaid.amount}<Filled text={word('lost.invoice.more')} amount={money(invoicePaid)} />{/if}
-  {#if sale.disputed}{word('lost.disputed.more')}{/if}
+  {#if refunded.amount}<Filled text={t('lost.unbooked.more')} amount={money(refunded)} />{/if}
+  {#if promised.amount}<Filled text={t('lost.promised.stuck')} amount={money(promised)} />{/if}
+  {#if invoicePaid.amount}<Filled text={t('lost.invoice.more')} amount={money(invoicePaid)} />{/if}
+  {#if sale.disputed}{t('lost.disputed.more')}{/if}
   {#if !refunded.amount && !promised.amount && !invoicePaid.amount && !sale.disputed}{reason()}{/if}
 {/if}
 {#if isAboutOrder && sale.booking_reference}
-  <a href="/admin/order/{orderOf(sale)}">{word('lost.order')}</a>
+  <a href="/admin/order/{orderOf(sale)}">{t('lost.order')}</a>
 {:else if changedGift}
   {#if !isMasked(changedGift)}<a href="/admin/gifts?code={encodeURIComponent(changedGift)}">
-      {word('lost.change.gift')}
+      {t('lost.change.gift')}
     </a>{/if}
 {:else if obstacle === 'places_taken'}
   {#each contested as { id, title }, index (index)}
-    <a href="/admin/house/{id}">{word('lost.performance', { title })}</a>
+    <a href="/admin/house/{id}">{t('lost.performance', { title })}</a>
   {/each}
 {/if}
 

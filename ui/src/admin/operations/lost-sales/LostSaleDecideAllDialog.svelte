@@ -23,7 +23,7 @@
     type Sale,
     totals,
   } from '$admin/shared/lost-sales/sales';
-  import { word } from 'texts:admin-lost-sales';
+  import { t } from 'texts:admin-lost-sales';
 
   type Props = {
     sales: Sale[];
@@ -75,8 +75,8 @@
 </script>
 
 <Confirm
-  title={word(`${decision === 'refund' ? refundKey(planned) : restoreKey(planned)}.title`, { n: planned.length })}
-  does={word(decision === 'refund' ? 'lost.refund.do' : `${restoreKey(planned)}.do`, { n: rest.length })}
+  title={t(`${decision === 'refund' ? refundKey(planned) : restoreKey(planned)}.title`, { n: planned.length })}
+  does={t(decision === 'refund' ? 'lost.refund.do' : `${restoreKey(planned)}.do`, { n: rest.length })}
   amount={totals(rest.map(shownAmount))}
   grave={decision === 'refund'}
   busy={work.busy}
@@ -90,8 +90,8 @@
       <li>
         <span>
           <Exact text={labelOf(sale)} />
-          {#if sale.exchange}<span class="tag">{word('lost.exchange.tag')}</span>{/if}
-          {#if wait}<span class="small dim">{word(`lost.restore.if_${wait}`)}</span>{/if}
+          {#if sale.exchange}<span class="tag">{t('lost.exchange.tag')}</span>{/if}
+          {#if wait}<span class="small dim">{t(`lost.restore.if_${wait}`)}</span>{/if}
         </span>
         <strong class="num"><Exact text={money(shownAmount(sale))} /></strong>
       </li>
@@ -99,12 +99,12 @@
   </ul>
   <LostSaleEffectList sales={planned} {decision} />
   {#if skipped}<p class="note warn">
-      {word('lost.skipped', { n: skipped })}
+      {t('lost.skipped', { n: skipped })}
     </p>{/if}
   {#if work.busy || tried.size}
     <p class="row">
       <progress aria-labelledby="lost-progress" max={planned.length} value={tried.size}></progress>
-      <span id="lost-progress">{word('lost.progress', { tried: tried.size, all: planned.length })}</span>
+      <span id="lost-progress">{t('lost.progress', { tried: tried.size, all: planned.length })}</span>
     </p>
   {/if}
   {#if work.problem}<Refusal problem={work.problem} />{/if}

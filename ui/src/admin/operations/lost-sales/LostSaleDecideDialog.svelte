@@ -4,8 +4,17 @@
   import Exact from '$lib/components/Exact.svelte';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import LostSaleEffectList from './LostSaleEffectList.svelte';
-  import { amountOf, decide, type Decision, labelOf, refundAmount, refundKey, restoreKey, type Sale } from '$admin/shared/lost-sales/sales';
-  import { word } from 'texts:admin-lost-sales';
+  import {
+    amountOf,
+    decide,
+    type Decision,
+    labelOf,
+    refundAmount,
+    refundKey,
+    restoreKey,
+    type Sale,
+  } from '$admin/shared/lost-sales/sales';
+  import { t } from 'texts:admin-lost-sales';
 
   type Props = {
     sale: Sale;
@@ -24,8 +33,8 @@
 </script>
 
 <ActionDialog
-  title={word(`${decision === 'refund' ? refundKey([sale]) : key}.title`, { n: 1 })}
-  does={word(decision === 'refund' ? 'lost.refund.do' : key)}
+  title={t(`${decision === 'refund' ? refundKey([sale]) : key}.title`, { n: 1 })}
+  does={t(decision === 'refund' ? 'lost.refund.do' : key)}
   amount={money(refundAmount(sale))}
   grave={decision === 'refund' || decision === 'dismiss'}
   run={(headers) => submit(sale, decision, headers)}

@@ -2,9 +2,9 @@
 <script lang="ts">
   import Filled from '$lib/components/Filled.svelte';
   import { type Decision, isSale, type Sale, totals } from '$admin/shared/lost-sales/sales';
-  import { word } from 'texts:admin-lost-sales';
+  import { t } from 'texts:admin-lost-sales';
 
-  type Effect = Parameters<typeof word>[0];
+  type Effect = Parameters<typeof t>[0];
   let { sales, decision }: { sales: Sale[]; decision: Decision } = $props();
 
   function ofRestoring({
@@ -55,8 +55,8 @@
   {#each new Set(effects) as effect (effect)}
     {@const n = effects.filter((other) => other === effect).length}
     <li>
-      <Filled text={word(effect)} amount={promised} />
-      {#if n < sales.length}<span class="tag">{word('lost.count', { n })}</span>{/if}
+      <Filled text={t(effect)} amount={promised} />
+      {#if n < sales.length}<span class="tag">{t('lost.count', { n })}</span>{/if}
     </li>
   {/each}
 </ul>

@@ -7,9 +7,18 @@
   import { dateTime } from '$admin/kit/time/days';
   import LostSaleAdvice from './LostSaleAdvice.svelte';
   import type { Wait } from './decision-order';
-  import { amountOf, type Decision, isSale, isUnbooked, labelOf, listPlaces, restoreKey, type Sale } from '$admin/shared/lost-sales/sales';
+  import {
+    amountOf,
+    type Decision,
+    isSale,
+    isUnbooked,
+    labelOf,
+    listPlaces,
+    restoreKey,
+    type Sale,
+  } from '$admin/shared/lost-sales/sales';
   import { may } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-lost-sales';
+  import { t } from 'texts:admin-lost-sales';
 
   type Props = {
     sale: Sale;
@@ -34,20 +43,20 @@
 </script>
 
 {#snippet act(decision: Decision)}
-  {@const label = word(decision === 'restore' ? restoreKey([sale]) : `lost.${decision}`)}
+  {@const label = t(decision === 'restore' ? restoreKey([sale]) : `lost.${decision}`)}
   <button type="button" aria-label="{label}: {labelOf(sale)}" onclick={() => onask(decision)}>{label}</button>
 {/snippet}
 
 <li data-lost={sale.id}>
   <div>
-    <strong>{sale.name || word('lost.nameless')}</strong>
+    <strong>{sale.name || t('lost.nameless')}</strong>
     {#if sale.email}<p class="small"><Exact text={sale.email} /></p>{/if}
     <p class="small dim">
       <Exact text={[sale.booking_reference, dateTime(sale.sold_at)].filter(Boolean).join(' · ')} />
     </p>
   </div>
   <div class="what">
-    {#if sale.exchange}<p class="strong">{word('lost.exchange', { n: sale.exchange.old_tickets })}</p>{/if}
+    {#if sale.exchange}<p class="strong">{t('lost.exchange', { n: sale.exchange.old_tickets })}</p>{/if}
     {#each sale.lines as { name, quantity, total }, index (index)}
       <p>{quantity > 1 ? `${quantity} × ${name}` : name} <span class="dim"><Exact text={money(total)} /></span></p>
     {/each}
@@ -57,23 +66,23 @@
     {/each}
     {#if sale.places_text}<p><Exact text={sale.places_text.replace(SHOWTIME_ID, '')} /></p>{/if}
     {#if isUnbooked(sale)}
-      {#if sale.refunded.amount}<span class="tag warn">{word('lost.unbooked')}</span>{/if}
-      {#if sale.refunds_promised.amount}<span class="tag warn">{word('lost.promised.tag')}</span>{/if}
-      {#if sale.invoice_paid.amount}<span class="tag warn">{word('lost.invoice.tag')}</span>{/if}
+      {#if sale.refunded.amount}<span class="tag warn">{t('lost.unbooked')}</span>{/if}
+      {#if sale.refunds_promised.amount}<span class="tag warn">{t('lost.promised.tag')}</span>{/if}
+      {#if sale.invoice_paid.amount}<span class="tag warn">{t('lost.invoice.tag')}</span>{/if}
     {:else if sale.kind.startsWith('gift_voucher')}
-      <p>{word('lost.gift')} <Exact text={sale.gift_voucher_sold ?? ''} /></p>
+      <p>{t('lost.gift')} <Exact text={sale.gift_voucher_sold ?? ''} /></p>
     {:else if sale.kind === 'tickets' && (sale.showtimes.length || sale.places_text)}
       <span class="tag" class:warn={!sale.blocked && !isDismissed}>
-        {word(sale.blocked ? 'lost.blocked' : 'lost.blocked.not')}
+        {t(sale.blocked ? 'lost.blocked' : 'lost.blocked.not')}
       </span>
     {/if}
-    {#if sale.disputed}<span class="tag bad">{word('lost.disputed')}</span>{/if}
+    {#if sale.disputed}<span class="tag bad">{t('lost.disputed')}</span>{/if}
     {#if sale.exchange && !sale.obstacle}<p class="small">
-        <a href="/admin/order/{sale.exchange.order}">{word('lost.order')}</a>
+        <a href="/admin/order/{sale.exchange.order}">{t('lost.order')}</a>
       </p>{/if}
     {#each sale.gift_vouchers_spent as { code, amount: spent }, index (index)}
       <p class="small dim">
-        <Filled text={word(code ? 'lost.gift.spent' : 'lost.gift.spent.lost')} amount={money(spent)} {code} />
+        <Filled text={t(code ? 'lost.gift.spent' : 'lost.gift.spent.lost')} amount={money(spent)} {code} />
       </p>
     {/each}
   </div>
@@ -81,13 +90,13 @@
     <strong class="num"><Exact text={money(amount)} /></strong>
     {#if sale.exchange}
       <p class="small dim">
-        {word(`lost.exchange.${amount.amount > 0 ? 'more' : amount.amount < 0 ? 'less' : 'even'}`)}
+        {t(`lost.exchange.${amount.amount > 0 ? 'more' : amount.amount < 0 ? 'less' : 'even'}`)}
       </p>
     {:else if (isSale(sale) || !sale.gift_voucher_sold) && sale.kind !== 'invoice_payment'}
-      <p class="small dim">{sale.paid ? sayIf(`lost.paid.${sale.payment}`) : word('lost.unpaid')}</p>
+      <p class="small dim">{sale.paid ? sayIf(`lost.paid.${sale.payment}`) : t('lost.unpaid')}</p>
     {/if}
     {#each details as [key, part] (key)}
-      <p class="small dim"><Filled text={word(key)} amount={money(part)} /></p>
+      <p class="small dim"><Filled text={t(key)} amount={money(part)} /></p>
     {/each}
   </div>
   {#if !isDismissed && (sale.obstacle || (isUnbooked(sale) && sale.refunds_promised.amount))}

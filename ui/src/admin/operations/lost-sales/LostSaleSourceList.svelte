@@ -6,7 +6,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import type { Search } from '$admin/shared/lost-sales/sales';
   import { may } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-lost-sales';
+  import { t } from 'texts:admin-lost-sales';
 
   let { search, reload }: { search: Search; reload: () => Promise<void> } = $props();
   const work = new Work();
@@ -20,10 +20,10 @@
 {#if work.problem}<Refusal problem={work.problem} />{/if}
 <section class="card" aria-labelledby="lost-sources">
   <header>
-    <h2 id="lost-sources">{word('lost.sources')}</h2>
+    <h2 id="lost-sources">{t('lost.sources')}</h2>
     {#if may('manage') && search.sources.length}
       <button class="button push" type="button" disabled={work.busy} onclick={searchAgain}>
-        {word('lost.search')}
+        {t('lost.search')}
       </button>
     {/if}
   </header>
@@ -31,18 +31,18 @@
     <ul class="plain">
       {#each search.sources as { kind, read_at: readAt, problem }, index (index)}
         <li data-source={kind}>
-          {word(kind === 'backup' ? 'lost.source.backup' : 'lost.source.provider')}
+          {t(kind === 'backup' ? 'lost.source.backup' : 'lost.source.provider')}
           {#if problem}
-            <span class="tag bad">{word('lost.source.failed')}</span>
+            <span class="tag bad">{t('lost.source.failed')}</span>
             <p class="small dim" lang="en">{problem}</p>
           {:else if readAt}
-            <span class="tag ok">{word('lost.source.read', { when: dateTime(readAt) })}</span>
+            <span class="tag ok">{t('lost.source.read', { when: dateTime(readAt) })}</span>
           {:else}
-            <span class="tag warn">{word('lost.source.reading')}</span>
+            <span class="tag warn">{t('lost.source.reading')}</span>
           {/if}
         </li>
       {:else}
-        <li class="strong">{word('lost.sources.none')}</li>
+        <li class="strong">{t('lost.sources.none')}</li>
       {/each}
     </ul>
   </div>

@@ -2,7 +2,6 @@
   and its other changes. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { say } from '$lib/i18n/words.svelte';
   import { count } from '$admin/kit/money/format';
   import { dateTime } from '$admin/kit/time/days';
   import Head from '$admin/shared/navigation/Head.svelte';
@@ -31,7 +30,7 @@
   } from '$admin/shared/lost-sales/sales';
   import LostSaleSourceList from './LostSaleSourceList.svelte';
   import { may } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-lost-sales';
+  import { t } from 'texts:admin-lost-sales';
 
   let { id }: { id: string } = $props();
   const EVERY_MS = 5_000;
@@ -72,21 +71,21 @@
   const askAll = (decision: BulkDecision) => (asksAll = { sales: found, decision });
 </script>
 
-<Head title={word('lost')} sub={search?.since ? word('lost.since', { when: dateTime(search.since) }) : ''}>
+<Head title={t('lost')} sub={search?.since ? t('lost.since', { when: dateTime(search.since) }) : ''}>
   {#if may('manage') && !isDismissed && found.some((sale) => sale.can_refund)}
-    <button class="button" type="button" onclick={() => askAll('refund')}>{word(`lost.refund.${scope}`)}</button>
+    <button class="button" type="button" onclick={() => askAll('refund')}>{t(`lost.refund.${scope}`)}</button>
   {/if}
   {#if may('manage') && !isDismissed && found.some((sale) => !sale.obstacle)}
-    <button class="button main" type="button" onclick={() => askAll('restore')}>{word(`lost.restore.${scope}`)}</button>
+    <button class="button main" type="button" onclick={() => askAll('restore')}>{t(`lost.restore.${scope}`)}</button>
   {/if}
 </Head>
 <Loaded of={lost}>
   {#snippet children({ search })}
     {#if may('manage')}<RenewalsOnHoldNotice />{/if}
-    <nav class="tabs" aria-label={word('lost')}>
+    <nav class="tabs" aria-label={t('lost')}>
       {#each tabs as name (name)}
         <a href="/admin/lost-sales{name === 'open' ? '' : `/${name}`}" aria-current={name === tab ? 'page' : undefined}>
-          {word(`lost.tab.${name}`)}
+          {t(`lost.tab.${name}`)}
           <span class="tag">{count(name === 'changes' ? search.changes.open : search[name])}</span>
         </a>
       {/each}
@@ -105,11 +104,11 @@
             class="input"
             type="search"
             autocomplete="off"
-            aria-label={word('lost.filter')}
-            placeholder={word('lost.filter')}
+            aria-label={t('lost.filter')}
+            placeholder={t('lost.filter')}
             bind:value={filter}
           />
-          <span class="dim" role="status">{word('lost.count', { n: found.length })}</span>
+          <span class="dim" role="status">{t('lost.count', { n: found.length })}</span>
           <span class="dim" translate="no">
             {totals(found.flatMap((sale) => (isUnbooked(sale) ? [] : sale.total)))}
           </span>
@@ -126,14 +125,14 @@
           {/each}
         </ul>
         {#if found.length > shown}
-          <footer><button class="button" type="button" onclick={() => (shown *= 2)}>{say('more')}</button></footer>
+          <footer><button class="button" type="button" onclick={() => (shown *= 2)}>{t('more')}</button></footer>
         {/if}
       </div>
     {:else}
       <div class="card empty">
-        <p>{word(`lost.empty.${isDismissed ? 'dismissed' : progressOf(search)}`)}</p>
+        <p>{t(`lost.empty.${isDismissed ? 'dismissed' : progressOf(search)}`)}</p>
         {#if !isDismissed && search.changes.open}<a class="button main" href="/admin/lost-sales/changes">
-            {word('lost.changes.left', { n: search.changes.open })}
+            {t('lost.changes.left', { n: search.changes.open })}
           </a>{/if}
       </div>
     {/if}
@@ -145,17 +144,17 @@
   <div class="note pinned {left ? 'warn' : 'good'}" role="status" tabindex="-1" bind:this={note}>
     <p>
       <strong>
-        {word(decision === 'restore' ? `${restoreKey(done)}.done` : `lost.${decision}.done`, { n: done.length })}
+        {t(decision === 'restore' ? `${restoreKey(done)}.done` : `lost.${decision}.done`, { n: done.length })}
       </strong>
       {#if only?.booking_reference && (decision === 'restore' || decision === 'refund')}
         <a href="/admin/order/{decision === 'restore' ? orderOf(only) : only.id}">{labelOf(only)}</a>
       {:else if only}{labelOf(only)}{/if}
     </p>
-    {#if left}<p>{word('lost.left', { n: left })}</p>{/if}
+    {#if left}<p>{t('lost.left', { n: left })}</p>{/if}
     {#if decision === 'restore' && done.some((sale) => sale.payment === 'transfer')}
-      <p><a href="/admin/bank">{word('lost.restore.transfer')}</a></p>
+      <p><a href="/admin/bank">{t('lost.restore.transfer')}</a></p>
     {:else if decision === 'refund' && done.some((sale) => sale.payment === 'desk')}
-      <p>{word('lost.refund.desk')}</p>
+      <p>{t('lost.refund.desk')}</p>
     {/if}
   </div>
 {/if}

@@ -2,15 +2,15 @@
 <script lang="ts">
   import { sayIf } from '$lib/i18n/words.svelte';
   import { logGapOf, type Search } from '$admin/shared/lost-sales/sales';
-  import { word } from 'texts:admin-lost-sales';
+  import { t } from 'texts:admin-lost-sales';
 
   let { search }: { search: Search } = $props();
   const gap = $derived(logGapOf(search));
 </script>
 
 <details class="slip" open={!!gap} data-checklist={gap ?? 'read'}>
-  <summary class="strong">{word('lost.check')}</summary>
-  <p class:strong={gap}>{word(gap ? `lost.log.${gap}` : 'lost.log.end')}</p>
+  <summary class="strong">{t('lost.check')}</summary>
+  <p class:strong={gap}>{t(gap ? `lost.log.${gap}` : 'lost.log.end')}</p>
   <ul>
     {#each search.checklist as item (item)}
       <li><strong>{sayIf(`lost.check.${item}`) ?? item}</strong> {sayIf(`lost.check.${item}.do`)}</li>

@@ -12,7 +12,7 @@
   import RecoveryKeyForm from './RecoveryKeyForm.svelte';
   import { backupStanding } from './status-text';
   import ServiceStatusBadge from './ServiceStatusBadge.svelte';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin-services';
 
   let { status, reload }: { status: Schemas['BackupStatus']; reload: () => Promise<void> } = $props();
   const [work, removing] = [new Work(), new Work()];
@@ -61,7 +61,7 @@
 
 <section class="card" id="backup" aria-labelledby="backup-title">
   <header>
-    <h2 id="backup-title" tabindex="-1" bind:this={heading}>{word('services.backup')}</h2>
+    <h2 id="backup-title" tabindex="-1" bind:this={heading}>{t('services.backup')}</h2>
     <ServiceStatusBadge standing={backupStanding(status)} />
   </header>
   <div class="in stack">
@@ -71,28 +71,28 @@
       <RecoveryKeyForm saved={view} {onstored} />
     {:else}
       {@const { target } = status}
-      {#if target && isUnconfirmed}<p class="note warn">{word('services.key.unconfirmed')}</p>{/if}
+      {#if target && isUnconfirmed}<p class="note warn">{t('services.key.unconfirmed')}</p>{/if}
       <BackupStatusDetails {status} />
       {#if work.problem}<Refusal problem={work.problem} />{/if}
       <p class="row">
         {#if target}
           <button class="button" type="button" disabled={work.busy} onclick={() => test(target)}>
-            {word('services.backup.test')}
+            {t('services.backup.test')}
           </button>
           <button class="button" type="button" disabled={work.busy} onclick={() => showKey(target)}>
-            {word('services.key.show')}
+            {t('services.key.show')}
           </button>
-          <button class="button" type="button" onclick={() => show('form')}>{word('services.change')}</button>
+          <button class="button" type="button" onclick={() => show('form')}>{t('services.change')}</button>
           <button class="button stop" type="button" onclick={() => (isAsking = true)}>
-            {word('services.turn_off')}
+            {t('services.turn_off')}
           </button>
         {:else}
           <button class="button main" type="button" onclick={() => show('form')}>
-            {word('services.backup.set_up')}
+            {t('services.backup.set_up')}
           </button>
         {/if}
         <span role="status">
-          {#if work.busy}{word('services.trying')}{:else if hasPassed}{word('services.backup.passed')}{/if}
+          {#if work.busy}{t('services.trying')}{:else if hasPassed}{t('services.backup.passed')}{/if}
         </span>
       </p>
     {/if}
@@ -100,15 +100,15 @@
 </section>
 {#if isAsking}
   <Confirm
-    title={word('services.backup.off')}
-    does={word('services.turn_off')}
+    title={t('services.backup.off')}
+    does={t('services.turn_off')}
     grave
     busy={removing.busy}
     onyes={turnOff}
     onno={() => (isAsking = false)}
   >
-    <p>{word('services.backup.off.more')}</p>
-    <label class="check"><input type="checkbox" required />{word('services.backup.off.sure')}</label>
+    <p>{t('services.backup.off.more')}</p>
+    <label class="check"><input type="checkbox" required />{t('services.backup.off.sure')}</label>
     {#if removing.problem}<Refusal problem={removing.problem} />{/if}
   </Confirm>
 {/if}

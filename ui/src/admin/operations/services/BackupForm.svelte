@@ -6,7 +6,7 @@
   import Field from '$admin/kit/Field.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { toForm, toRequest } from './backup';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin-services';
 
   type Props = {
     status: Schemas['BackupStatus'];
@@ -35,92 +35,92 @@
 </script>
 
 <form class="stack" onsubmit={submit} oninput={() => (hasPassed = false)}>
-  <div role="radiogroup" aria-label={word('services.backup.location')}>
+  <div role="radiogroup" aria-label={t('services.backup.location')}>
     {#each KINDS as kind (kind)}
       <label class="check">
         <input type="radio" name="kind" value={kind} bind:group={form.kind} />
-        {word(`services.backup.to.${kind}`)}
+        {t(`services.backup.to.${kind}`)}
       </label>
     {/each}
   </div>
   {#if form.kind === 'folder'}
     <Field
       verbatim
-      label={word('services.backup.folder')}
+      label={t('services.backup.folder')}
       required
       placeholder="/mnt/backup"
-      hint={word('services.backup.folder.hint')}
+      hint={t('services.backup.folder.hint')}
       bind:value={form.folder}
     />
   {:else}
-    <p class="small dim">{word('services.backup.bucket.hint')}</p>
+    <p class="small dim">{t('services.backup.bucket.hint')}</p>
     <div class="fields">
       <Field
         verbatim
-        label={word('services.backup.endpoint')}
+        label={t('services.backup.endpoint')}
         required
         placeholder="https://s3.example.com"
         bind:value={form.endpoint}
       />
-      <Field verbatim label={word('services.backup.region')} placeholder="us-east-1" bind:value={form.region} />
+      <Field verbatim label={t('services.backup.region')} placeholder="us-east-1" bind:value={form.region} />
       <Field
         verbatim
-        label={word('services.backup.bucket')}
+        label={t('services.backup.bucket')}
         required
         placeholder="theatre-backups/usher"
         bind:value={form.bucket}
       />
     </div>
     <div class="fields">
-      <Field verbatim label={word('services.backup.access_key')} required bind:value={form.accessKeyId} />
+      <Field verbatim label={t('services.backup.access_key')} required bind:value={form.accessKeyId} />
       <Field
         verbatim
-        label={word('services.backup.secret')}
+        label={t('services.backup.secret')}
         type="password"
         autocomplete="new-password"
         required={!isKept}
-        hint={word(isKept ? 'services.secret.kept' : 'services.secret.new')}
+        hint={t(isKept ? 'services.secret.kept' : 'services.secret.new')}
         bind:value={form.secret}
       />
     </div>
     <label class="check">
       <input type="checkbox" bind:checked={form.virtualHost} />
-      {word('services.backup.virtual_host')}
+      {t('services.backup.virtual_host')}
     </label>
   {/if}
   <div class="fields">
     <Field
-      label={word('services.backup.keep')}
+      label={t('services.backup.keep')}
       type="number"
       required
       min="1"
       max="3650"
-      hint={word('services.backup.keep.hint')}
+      hint={t('services.backup.keep.hint')}
       bind:value={form.keepDays}
     />
     <Field
       verbatim
-      label={word('services.backup.old_key')}
-      hint={word('services.backup.old_key.hint')}
+      label={t('services.backup.old_key')}
+      hint={t('services.backup.old_key.hint')}
       bind:value={form.recoveryKey}
     />
   </div>
-  {#if isShorter}<p class="note warn">{word('services.backup.shorter', { n: form.keepDays ?? 0 })}</p>{/if}
+  {#if isShorter}<p class="note warn">{t('services.backup.shorter', { n: form.keepDays ?? 0 })}</p>{/if}
   {#if work.problem?.pointer === '/target'}
     <div class="note bad" role="alert">
-      <h3>{word('services.failed')}</h3>
+      <h3>{t('services.failed')}</h3>
       <p lang="en">{work.problem.detail}</p>
-      <p class="small">{word(`services.backup.failed.${form.kind}`)}</p>
+      <p class="small">{t(`services.backup.failed.${form.kind}`)}</p>
     </div>
   {:else if work.problem}
     <Refusal problem={work.problem} />
   {/if}
   <p class="row">
-    <button class="button" aria-disabled={work.busy}>{word('services.backup.test')}</button>
-    <button class="button main" aria-disabled={work.busy} data-saves>{word('services.save')}</button>
-    <button class="button quiet" type="button" onclick={oncancel}>{word('services.cancel')}</button>
+    <button class="button" aria-disabled={work.busy}>{t('services.backup.test')}</button>
+    <button class="button main" aria-disabled={work.busy} data-saves>{t('services.save')}</button>
+    <button class="button quiet" type="button" onclick={oncancel}>{t('services.cancel')}</button>
     <span role="status">
-      {#if work.busy}{word('services.trying')}{:else if hasPassed}{word('services.backup.passed')}{/if}
+      {#if work.busy}{t('services.trying')}{:else if hasPassed}{t('services.backup.passed')}{/if}
     </span>
   </p>
 </form>

@@ -4,7 +4,7 @@
   import { Work } from '$lib/components/work.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { when } from './status-text';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin-services';
 
   let { status }: { status: Schemas['BackupStatus'] } = $props();
   const work = new Work();
@@ -21,15 +21,15 @@
 
 <p class="row">
   <button class="button" type="button" aria-disabled={isBusy} onclick={() => isBusy || work.do(request)}>
-    {word('services.snapshot')}
+    {t('services.snapshot')}
   </button>
   <span role="status">
     {#if isBusy}
-      {word('services.snapshot.running')}
+      {t('services.snapshot.running')}
     {:else if isWaiting}
-      <span class="bad">{word('services.snapshot.failing')}</span> <span lang="en">{error}</span>
+      <span class="bad">{t('services.snapshot.failing')}</span> <span lang="en">{error}</span>
     {:else if requestedAt && takenAt}
-      {word('services.snapshot.done', { when: when(takenAt) })}
+      {t('services.snapshot.done', { when: when(takenAt) })}
     {/if}
   </span>
 </p>

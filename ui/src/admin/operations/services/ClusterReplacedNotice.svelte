@@ -6,7 +6,7 @@
   import Confirm from '$admin/kit/Confirm.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { when } from './status-text';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin-services';
 
   let { by, reload }: { by: Schemas['Successor']; reload: () => Promise<void> } = $props();
   const work = new Work();
@@ -21,26 +21,26 @@
 </script>
 
 <section class="note bad" aria-labelledby="replaced-title" data-replaced>
-  <h2 id="replaced-title">{word('services.replaced')}</h2>
-  <p><Filled text={word('services.replaced.more')} since={when(by.since)} {nodes} /></p>
-  <p>{word('services.replaced.next')}</p>
+  <h2 id="replaced-title">{t('services.replaced')}</h2>
+  <p><Filled text={t('services.replaced.more')} since={when(by.since)} {nodes} /></p>
+  <p>{t('services.replaced.next')}</p>
   <p>
     <button class="button" type="button" onclick={() => (isAsking = true)}>
-      {word('services.replaced.take_over')}…
+      {t('services.replaced.take_over')}…
     </button>
   </p>
 </section>
 {#if isAsking}
   <Confirm
-    title={word('services.replaced.take_over')}
-    does={word('services.open.other.do')}
+    title={t('services.replaced.take_over')}
+    does={t('services.open.other.do')}
     grave
     busy={work.busy}
     onyes={takeOver}
     onno={() => (isAsking = false)}
   >
-    <p><Filled text={word('services.replaced.take_over.more')} {nodes} /></p>
-    <label class="check"><input type="checkbox" required />{word('services.open.other.sure')}</label>
+    <p><Filled text={t('services.replaced.take_over.more')} {nodes} /></p>
+    <label class="check"><input type="checkbox" required />{t('services.open.other.sure')}</label>
     {#if work.problem}<Refusal problem={work.problem} />{/if}
   </Confirm>
 {/if}

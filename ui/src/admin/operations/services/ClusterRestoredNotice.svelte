@@ -7,7 +7,7 @@
   import LostSalesLink from './LostSalesLink.svelte';
   import SalesOpenDialog from './SalesOpenDialog.svelte';
   import { when } from './status-text';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin-services';
 
   type Props = { restore: Schemas['LastRestore']; lostSales: number; unblocked: number; reload: () => Promise<void> };
   let { restore, lostSales, unblocked, reload }: Props = $props();
@@ -32,34 +32,34 @@
 </script>
 
 {#snippet setAside()}
-  <p>{word('services.restored.aside', { n: restore.messages_set_aside })}</p>
-  <p><button class="button" type="button" onclick={() => (asks = 'send')}>{word('services.restored.send')}</button></p>
+  <p>{t('services.restored.aside', { n: restore.messages_set_aside })}</p>
+  <p><button class="button" type="button" onclick={() => (asks = 'send')}>{t('services.restored.send')}</button></p>
 {/snippet}
 
 {#if restore.sales_closed}
   <section class="note bad" aria-labelledby="restored-title" data-sales-closed>
-    <h2 id="restored-title">{word('services.restored')}</h2>
-    <p>{word('services.restored.more', period)}</p>
+    <h2 id="restored-title">{t('services.restored')}</h2>
+    <p>{t('services.restored.more', period)}</p>
     <ol>
       <li>
-        {word('services.restored.lost')}
+        {t('services.restored.lost')}
         <LostSalesLink count={lostSales} />
       </li>
-      {#if unblocked}<li class="strong">{word('services.restored.unblocked', { n: unblocked })}</li>{/if}
-      <li>{word('services.restored.statements')}</li>
-      <li>{word('services.restored.again', { series: restore.invoice_series })}</li>
+      {#if unblocked}<li class="strong">{t('services.restored.unblocked', { n: unblocked })}</li>{/if}
+      <li>{t('services.restored.statements')}</li>
+      <li>{t('services.restored.again', { series: restore.invoice_series })}</li>
     </ol>
     {#if restore.messages_set_aside}{@render setAside()}{/if}
     <p>
       <button class="button main" type="button" onclick={() => (asks = 'open')}>
-        {word('services.restored.open')}
+        {t('services.restored.open')}
       </button>
     </p>
   </section>
 {:else if restore.copy}
   <section class="note warn" aria-labelledby="copy-title" data-copy>
-    <h2 id="copy-title">{word('services.open.copy')}</h2>
-    <p>{word('services.open.copy.more')}</p>
+    <h2 id="copy-title">{t('services.open.copy')}</h2>
+    <p>{t('services.open.copy.more')}</p>
   </section>
 {:else if restore.messages_set_aside}
   <div class="note">{@render setAside()}</div>
@@ -67,9 +67,9 @@
 {#if asks === 'open'}
   <SalesOpenDialog {restore} {lostSales} {unblocked} {reload} onclose={() => (asks = undefined)} />
 {:else if asks}
-  {@const does = word('services.restored.send')}
+  {@const does = t('services.restored.send')}
   <Confirm title={does} {does} busy={work.busy} onyes={confirm} onno={() => (asks = undefined)}>
-    <p>{word('services.restored.send.more')}</p>
+    <p>{t('services.restored.send.more')}</p>
     {#if work.problem}<Refusal problem={work.problem} />{/if}
   </Confirm>
 {/if}

@@ -3,7 +3,7 @@
   import { progressOf, readSearch, type Search } from '$admin/shared/lost-sales/sales';
   import { repeat } from '$admin/kit/repeat.svelte';
   import { may } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin-services';
 
   /** `count` is that of all organisations. An operator only sees the list of the one that they work for. */
   let { count, isNote = false }: { count: number; isNote?: boolean } = $props();
@@ -19,10 +19,10 @@
 
 {#if count || search?.since}
   <p class:note={isNote} class:warn={isNote && count > 0} data-lost-sales>
-    {#if search?.open}<strong>{word('services.lost.open', { n: search.open })}</strong>{/if}
-    {#if elsewhere > 0 && (search ?? !mayRead)}{word('services.lost.elsewhere', { n: elsewhere })}{/if}
-    {#if progress !== 'unrestored'}{word(`services.lost.${progress}`)}{/if}
-    {#if mayRead}<a href="/admin/lost-sales">{word('services.lost')}</a>{/if}
+    {#if search?.open}<strong>{t('services.lost.open', { n: search.open })}</strong>{/if}
+    {#if elsewhere > 0 && (search ?? !mayRead)}{t('services.lost.elsewhere', { n: elsewhere })}{/if}
+    {#if progress !== 'unrestored'}{t(`services.lost.${progress}`)}{/if}
+    {#if mayRead}<a href="/admin/lost-sales">{t('services.lost')}</a>{/if}
   </p>
 {/if}
 

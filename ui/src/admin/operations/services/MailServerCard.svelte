@@ -6,13 +6,12 @@
   import Confirm from '$admin/kit/Confirm.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { who } from '$admin/shared/session/session.svelte';
-  import { tell } from 'texts:admin';
   import MailFailureNotice from './MailFailureNotice.svelte';
   import MailServerForm from './MailServerForm.svelte';
   import MailServerErrorNotice from './MailServerErrorNotice.svelte';
   import { mailStanding, when } from './status-text';
   import ServiceStatusBadge from './ServiceStatusBadge.svelte';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin+admin-services';
 
   let { status, reload }: { status: Schemas['MailStatus']; reload: () => Promise<void> } = $props();
   const [testing, removing] = [new Work(), new Work()];
@@ -49,73 +48,73 @@
 
 <section class="card" id="mail" aria-labelledby="mail-title">
   <header>
-    <h2 id="mail-title" tabindex="-1" bind:this={heading}>{word('services.mail')}</h2>
+    <h2 id="mail-title" tabindex="-1" bind:this={heading}>{t('services.mail')}</h2>
     <ServiceStatusBadge standing={mailStanding(status)} />
-    <a class="push" href="/admin/outbox">{tell('nav.outbox')}</a>
+    <a class="push" href="/admin/outbox">{t('nav.outbox')}</a>
   </header>
   <div class="in stack">
     {#if isEditing}
       <MailServerForm {status} {onsaved} oncancel={() => edit(false)} />
     {:else}
-      {#if source !== 'saved'}<p>{word(`services.mail.from.${source}`)}</p>{/if}
+      {#if source !== 'saved'}<p>{t(`services.mail.from.${source}`)}</p>{/if}
       {#if source === 'saved' && status.secret_lost}
-        <p class="note bad">{word('services.mail.secret_lost')}</p>
+        <p class="note bad">{t('services.mail.secret_lost')}</p>
       {:else if pause}
         <MailFailureNotice
-          title={word('services.mail.since', { when: when(pause.since) })}
+          title={t('services.mail.since', { when: when(pause.since) })}
           cause={pause.cause}
           reply={pause.reply}
         />
       {/if}
       <dl class="pairs">
         {#if server}
-          <dt>{word('services.mail.host')}</dt>
+          <dt>{t('services.mail.host')}</dt>
           <dd translate="no">{server.host}:{server.port}</dd>
-          <dt>{word('services.mail.sender')}</dt>
+          <dt>{t('services.mail.sender')}</dt>
           <dd translate="no">{server.sender}</dd>
         {/if}
         {#if server && outbox.last_sent_at}
-          <dt>{word('services.mail.last')}</dt>
+          <dt>{t('services.mail.last')}</dt>
           <dd>{when(outbox.last_sent_at)}</dd>
         {/if}
-        <dt>{word('services.mail.waiting')}</dt>
-        <dd>{word('services.mail.count', { n: outbox.waiting })}</dd>
+        <dt>{t('services.mail.waiting')}</dt>
+        <dd>{t('services.mail.count', { n: outbox.waiting })}</dd>
       </dl>
       {#if testing.problem}<MailServerErrorNotice problem={testing.problem} />{/if}
       <p class="row">
         {#if server}
           <button class="button" type="button" disabled={testing.busy} onclick={sendTest}>
-            {word('services.mail.test')}
+            {t('services.mail.test')}
           </button>
         {/if}
         {#if source === 'none' || source === 'saved'}
           <button class="button" class:main={!server} type="button" onclick={() => edit(true)}>
-            {word(server ? 'services.change' : 'services.mail.set_up')}
+            {t(server ? 'services.change' : 'services.mail.set_up')}
           </button>
         {/if}
         {#if status.has_saved}
           <button class="button stop" type="button" onclick={() => (isAsking = true)}>
-            {word(source === 'saved' ? 'services.turn_off' : 'services.mail.remove')}
+            {t(source === 'saved' ? 'services.turn_off' : 'services.mail.remove')}
           </button>
         {/if}
         <span role="status">
-          {#if testing.busy}{word('services.trying')}{:else if isSent}{word('services.mail.sent', { to: who() })}{/if}
+          {#if testing.busy}{t('services.trying')}{:else if isSent}{t('services.mail.sent', { to: who() })}{/if}
         </span>
       </p>
     {/if}
   </div>
 </section>
 {#if isAsking}
-  {@const does = word(source === 'saved' ? 'services.turn_off' : 'services.mail.remove')}
+  {@const does = t(source === 'saved' ? 'services.turn_off' : 'services.mail.remove')}
   <Confirm
-    title={word('services.mail.off')}
+    title={t('services.mail.off')}
     {does}
     grave
     busy={removing.busy}
     onyes={turnOff}
     onno={() => (isAsking = false)}
   >
-    <p>{word(source === 'saved' ? 'services.mail.off.more' : 'services.mail.off.unused')}</p>
+    <p>{t(source === 'saved' ? 'services.mail.off.more' : 'services.mail.off.unused')}</p>
     {#if removing.problem}<Refusal problem={removing.problem} />{/if}
   </Confirm>
 {/if}

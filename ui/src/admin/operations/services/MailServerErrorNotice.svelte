@@ -3,13 +3,13 @@
   import type { Problem } from '$lib/api/problem';
   import Refusal from '$admin/kit/Refusal.svelte';
   import MailFailureNotice from './MailFailureNotice.svelte';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin-services';
 
   let { problem }: { problem: Problem & { cause?: string } } = $props();
 </script>
 
 {#if problem.cause}
-  <MailFailureNotice title={word('services.failed')} cause={problem.cause} reply={problem.detail ?? ''} />
+  <MailFailureNotice title={t('services.failed')} cause={problem.cause} reply={problem.detail ?? ''} />
 {:else}
   <Refusal {problem} />
 {/if}

@@ -9,7 +9,7 @@
   import { who } from '$admin/shared/session/session.svelte';
   import { keepsSecret, PRESETS, toForm, toRequest, USUAL_PORTS } from './mail';
   import MailServerErrorNotice from './MailServerErrorNotice.svelte';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin-services';
 
   type Props = { status: Schemas['MailStatus']; onsaved: () => Promise<void>; oncancel: () => void };
   let { status, onsaved, oncancel }: Props = $props();
@@ -48,9 +48,9 @@
 <form class="stack" onsubmit={submit} oninput={() => (sentTo = '')}>
   <div class="fields">
     <label class="field">
-      <span>{word('services.mail.provider')}</span>
+      <span>{t('services.mail.provider')}</span>
       <select onchange={({ currentTarget }) => Object.assign(form, PRESETS[currentTarget.value])}>
-        <option value="">{word('services.mail.provider.other')}</option>
+        <option value="">{t('services.mail.provider.other')}</option>
         {#each Object.entries(PRESETS) as [name, { host }] (name)}
           <option selected={host === form.host}>{name}</option>
         {/each}
@@ -58,39 +58,39 @@
     </label>
     <Field
       verbatim
-      label={word('services.mail.host')}
+      label={t('services.mail.host')}
       required
       placeholder="smtp.example.org"
-      hint={form.host === 'smtp.mailgun.org' ? word('services.mail.mailgun') : ''}
+      hint={form.host === 'smtp.mailgun.org' ? t('services.mail.mailgun') : ''}
       refused={wrong('/server/host')}
       bind:value={form.host}
     />
   </div>
   <div class="fields">
     <label class="field">
-      <span>{word('services.mail.security')}</span>
+      <span>{t('services.mail.security')}</span>
       <select bind:value={form.security} onchange={followSecurity}>
         <option value="tls">TLS</option>
         <option value="starttls">STARTTLS</option>
-        <option value="none">{word('services.mail.security.none')}</option>
+        <option value="none">{t('services.mail.security.none')}</option>
       </select>
       <span class="wrong" role="alert" hidden={!wrong('/server/security')}>{wrong('/server/security')}</span>
     </label>
-    <Field label={word('services.mail.port')} type="number" required min="1" max="65535" bind:value={form.port} />
+    <Field label={t('services.mail.port')} type="number" required min="1" max="65535" bind:value={form.port} />
   </div>
   <div class="fields">
     <label class="field">
-      <span>{word('services.mail.sign_in')}</span>
+      <span>{t('services.mail.sign_in')}</span>
       <select bind:value={form.signIn}>
-        <option value="password">{word('services.mail.sign_in.password')}</option>
+        <option value="password">{t('services.mail.sign_in.password')}</option>
         <option value="microsoft">Microsoft 365 (OAuth)</option>
-        <option value="none">{word('services.mail.sign_in.none')}</option>
+        <option value="none">{t('services.mail.sign_in.none')}</option>
       </select>
     </label>
     {#if form.signIn !== 'none'}
       <Field
         verbatim
-        label={word(isMicrosoft ? 'services.mail.mailbox' : 'services.mail.user')}
+        label={t(isMicrosoft ? 'services.mail.mailbox' : 'services.mail.user')}
         required
         bind:value={form.user}
       />
@@ -98,29 +98,29 @@
   </div>
   {#if isMicrosoft}
     <p class="small dim">
-      {word('services.mail.microsoft')}
-      <a href={TOPICS.microsoft} target="_blank">{word('services.mail.microsoft.steps')}</a>
+      {t('services.mail.microsoft')}
+      <a href={TOPICS.microsoft} target="_blank">{t('services.mail.microsoft.steps')}</a>
     </p>
     <div class="fields">
       <Field
         verbatim
-        label={word('services.mail.tenant')}
+        label={t('services.mail.tenant')}
         required
         refused={wrong('/server/oauth/token_url')}
         bind:value={form.tenant}
       />
-      <Field verbatim label={word('services.mail.client')} required bind:value={form.clientId} />
+      <Field verbatim label={t('services.mail.client')} required bind:value={form.clientId} />
     </div>
   {/if}
   {#if form.signIn !== 'none'}
     <Field
       verbatim
-      label={word(isMicrosoft ? 'services.mail.client_secret' : 'services.mail.password')}
+      label={t(isMicrosoft ? 'services.mail.client_secret' : 'services.mail.password')}
       type="password"
       autocomplete="new-password"
       maxlength={900}
       required={!isKept}
-      hint={word(isKept ? 'services.secret.kept' : status.server ? 'services.secret.again' : 'services.secret.new')}
+      hint={t(isKept ? 'services.secret.kept' : status.server ? 'services.secret.again' : 'services.secret.new')}
       refused={wrong('/secret')}
       bind:value={form.secret}
     />
@@ -128,30 +128,25 @@
   <div class="fields">
     <Field
       verbatim
-      label={word('services.mail.sender')}
+      label={t('services.mail.sender')}
       required
       placeholder="tickets@example.org"
-      hint={word('services.mail.sender.hint')}
+      hint={t('services.mail.sender.hint')}
       refused={wrong('/server/sender')}
       bind:value={form.sender}
     />
-    <Field
-      verbatim
-      label={word('services.mail.reply_to')}
-      refused={wrong('/server/reply_to')}
-      bind:value={form.replyTo}
-    />
+    <Field verbatim label={t('services.mail.reply_to')} refused={wrong('/server/reply_to')} bind:value={form.replyTo} />
   </div>
   <fieldset class="stack">
-    <legend class="strong">{word('services.mail.limits')}</legend>
-    <p class="small dim">{word('services.mail.limits.hint')}</p>
-    {#if form.host === 'smtp.gmail.com'}<p class="small dim">{word('services.mail.gmail')}</p>{/if}
+    <legend class="strong">{t('services.mail.limits')}</legend>
+    <p class="small dim">{t('services.mail.limits.hint')}</p>
+    {#if form.host === 'smtp.gmail.com'}<p class="small dim">{t('services.mail.gmail')}</p>{/if}
     <div class="fields limits">
-      <Field verbatim label={word('services.mail.per_minute')} {...QUOTA} bind:value={form.perMinute} />
-      <Field verbatim label={word('services.mail.per_hour')} {...QUOTA} bind:value={form.perHour} />
-      <Field verbatim label={word('services.mail.per_day')} {...QUOTA} bind:value={form.perDay} />
+      <Field verbatim label={t('services.mail.per_minute')} {...QUOTA} bind:value={form.perMinute} />
+      <Field verbatim label={t('services.mail.per_hour')} {...QUOTA} bind:value={form.perHour} />
+      <Field verbatim label={t('services.mail.per_day')} {...QUOTA} bind:value={form.perDay} />
       <Field
-        label={word('services.mail.connections')}
+        label={t('services.mail.connections')}
         type="number"
         required
         min="1"
@@ -160,20 +155,20 @@
       />
     </div>
   </fieldset>
-  <Field verbatim label={word('services.mail.test.to')} type="email" refused={wrong('/to')} bind:value={to} />
+  <Field verbatim label={t('services.mail.test.to')} type="email" refused={wrong('/to')} bind:value={to} />
   {#if work.problem && !mistake}<MailServerErrorNotice problem={work.problem} />{/if}
   {#if status.outbox.waiting || status.outbox.too_old}
     <p class="note warn">
-      {#if status.outbox.waiting}{word('services.mail.will_go', { n: status.outbox.waiting })}{/if}
-      {#if status.outbox.too_old}{word('services.mail.too_old', { n: status.outbox.too_old })}{/if}
+      {#if status.outbox.waiting}{t('services.mail.will_go', { n: status.outbox.waiting })}{/if}
+      {#if status.outbox.too_old}{t('services.mail.too_old', { n: status.outbox.too_old })}{/if}
     </p>
   {/if}
   <p class="row">
-    <button class="button" aria-disabled={work.busy}>{word('services.mail.test')}</button>
-    <button class="button main" aria-disabled={work.busy} data-saves>{word('services.save')}</button>
-    <button class="button quiet" type="button" onclick={oncancel}>{word('services.cancel')}</button>
+    <button class="button" aria-disabled={work.busy}>{t('services.mail.test')}</button>
+    <button class="button main" aria-disabled={work.busy} data-saves>{t('services.save')}</button>
+    <button class="button quiet" type="button" onclick={oncancel}>{t('services.cancel')}</button>
     <span role="status">
-      {#if work.busy}{word('services.trying')}{:else if sentTo}{word('services.mail.sent.unsaved', { to: sentTo })}{/if}
+      {#if work.busy}{t('services.trying')}{:else if sentTo}{t('services.mail.sent.unsaved', { to: sentTo })}{/if}
     </span>
   </p>
 </form>

@@ -6,7 +6,7 @@
   import ClusterReplacedNotice from './ClusterReplacedNotice.svelte';
   import ClusterRestoredNotice from './ClusterRestoredNotice.svelte';
   import { serviceStatus } from './status.svelte';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin-services';
 
   const EVERY_MS = 15_000;
   const status = serviceStatus(EVERY_MS);
@@ -15,7 +15,7 @@
 
 <UrgentHealthNotice />
 {#if backup?.target && stored<boolean>(KEY_UNCONFIRMED, false)}
-  <p class="note warn"><a href="/admin/services#backup">{word('services.key.unconfirmed')}</a></p>
+  <p class="note warn"><a href="/admin/services#backup">{t('services.key.unconfirmed')}</a></p>
 {/if}
 {#if backup?.replaced}
   <ClusterReplacedNotice by={backup.replaced} reload={status.reload} />

@@ -7,21 +7,21 @@
   import { restoreCommand } from './backup';
   import RecoverySheet from './RecoverySheet.svelte';
   import { when } from './status-text';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin-services';
 
   let { saved, onstored }: { saved: Schemas['BackupSetUp']; onstored: () => void } = $props();
   let isStored = $state(false);
 
   const sheet = () =>
     [
-      word('services.sheet', { site: location.host, when: when(new Date().toISOString()) }),
-      word('services.key.more'),
-      `${word('services.key')}:\n${saved.recovery_key}`,
-      `${word('services.backup.location')}:\n${[saved.target.location, saved.target.endpoint].join(' ').trim()}`,
-      word('services.sheet.prepare'),
-      ...(saved.target.access_key_id ? [word('services.sheet.bucket')] : []),
+      t('services.sheet', { site: location.host, when: when(new Date().toISOString()) }),
+      t('services.key.more'),
+      `${t('services.key')}:\n${saved.recovery_key}`,
+      `${t('services.backup.location')}:\n${[saved.target.location, saved.target.endpoint].join(' ').trim()}`,
+      t('services.sheet.prepare'),
+      ...(saved.target.access_key_id ? [t('services.sheet.bucket')] : []),
       restoreCommand(saved.target),
-      word('services.sheet.after', { link: location.origin + TOPICS.restore }),
+      t('services.sheet.after', { link: location.origin + TOPICS.restore }),
     ].join('\n\n');
   const save = () => download(new Blob([`${sheet()}\n`], { type: 'text/plain' }), 'usher-recovery.txt');
   const print = () => printOut(RecoverySheet, { text: sheet() }, { ...printer(), paper: 'a4' });
@@ -33,18 +33,18 @@
 </script>
 
 <form class="stack" onsubmit={submit}>
-  <h3>{word('services.key')}</h3>
-  <p>{word('services.key.more')}</p>
+  <h3>{t('services.key')}</h3>
+  <p>{t('services.key.more')}</p>
   <p><code translate="no" data-recovery-key>{saved.recovery_key}</code></p>
   <p class="row">
-    <button class="button" type="button" onclick={save}>{word('services.key.download')}</button>
-    <button class="button" type="button" onclick={print}>{word('services.key.print')}</button>
-    <span class="small dim">{word('services.key.with')}</span>
+    <button class="button" type="button" onclick={save}>{t('services.key.download')}</button>
+    <button class="button" type="button" onclick={print}>{t('services.key.print')}</button>
+    <span class="small dim">{t('services.key.with')}</span>
   </p>
-  {#if saved.on_data_disk}<p class="note warn">{word('services.backup.data_disk')}</p>{/if}
-  {#if saved.keeps_deleted_objects}<p class="note warn">{word('services.backup.versioned')}</p>{/if}
-  <label class="check"><input type="checkbox" required bind:checked={isStored} />{word('services.key.stored')}</label>
-  <button class="button" class:main={isStored}>{word('services.key.done')}</button>
+  {#if saved.on_data_disk}<p class="note warn">{t('services.backup.data_disk')}</p>{/if}
+  {#if saved.keeps_deleted_objects}<p class="note warn">{t('services.backup.versioned')}</p>{/if}
+  <label class="check"><input type="checkbox" required bind:checked={isStored} />{t('services.key.stored')}</label>
+  <button class="button" class:main={isStored}>{t('services.key.done')}</button>
 </form>
 
 <style>

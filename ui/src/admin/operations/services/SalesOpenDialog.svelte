@@ -5,7 +5,7 @@
   import Confirm from '$admin/kit/Confirm.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import LostSalesLink from './LostSalesLink.svelte';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin-services';
 
   type Props = {
     restore: Schemas['LastRestore'];
@@ -33,8 +33,8 @@
 </script>
 
 <Confirm
-  title={word('services.restored.open')}
-  does={word(stopsOther ? 'services.open.other.do' : 'services.restored.open')}
+  title={t('services.restored.open')}
+  does={t(stopsOther ? 'services.open.other.do' : 'services.restored.open')}
   grave={stopsOther}
   busy={work.busy}
   onyes={submit}
@@ -45,21 +45,21 @@
       <label class="check">
         <input type="radio" name="purpose" required {value} bind:group={purpose} />
         <span>
-          <strong>{word(`services.open.${value}`)}</strong><br />
-          <span class="dim">{word(`services.open.${value}.more`)}</span>
+          <strong>{t(`services.open.${value}`)}</strong><br />
+          <span class="dim">{t(`services.open.${value}.more`)}</span>
         </span>
       </label>
     {/each}
   </div>
   {#if purpose === 'successor'}
-    <p>{word('services.restored.open.more')}</p>
-    {#if unblocked}<p class="note warn" role="alert">{word('services.restored.unblocked', { n: unblocked })}</p>{/if}
+    <p>{t('services.restored.open.more')}</p>
+    {#if unblocked}<p class="note warn" role="alert">{t('services.restored.unblocked', { n: unblocked })}</p>{/if}
     <LostSalesLink count={lostSales} />
   {/if}
   {#if stopsOther}
     <div class="note bad" role="alert">
-      <p>{word('services.open.other')}</p>
-      <label class="check"><input type="checkbox" required />{word('services.open.other.sure')}</label>
+      <p>{t('services.open.other')}</p>
+      <label class="check"><input type="checkbox" required />{t('services.open.other.sure')}</label>
     </div>
   {/if}
   {#if work.problem}<Refusal problem={work.problem} />{/if}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Head from '$admin/shared/navigation/Head.svelte';
   import Loaded from '$admin/kit/Loaded.svelte';
-  import { tell } from 'texts:admin';
+  import { t } from 'texts:admin';
   import BackupCard from './BackupCard.svelte';
   import LostSalesLink from './LostSalesLink.svelte';
   import MailServerCard from './MailServerCard.svelte';
@@ -22,7 +22,7 @@
   });
 </script>
 
-<Head title={tell('nav.services')}><a class="button" href="/admin/health">{tell('nav.health')}</a></Head>
+<Head title={t('nav.services')}><a class="button" href="/admin/health">{t('nav.health')}</a></Head>
 <Loaded of={status}>
   {#snippet children({ mail, backup })}
     <div class="stack cards-of-services" bind:this={cards}>

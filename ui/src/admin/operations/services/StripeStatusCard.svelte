@@ -7,7 +7,7 @@
   import { role } from '$admin/shared/session/session.svelte';
   import type { Standing } from './status-text';
   import ServiceStatusBadge from './ServiceStatusBadge.svelte';
-  import { word } from 'texts:admin-services';
+  import { t } from 'texts:admin-services';
 
   const CONFIG = '[payments]\nown_accounts = true';
   const [loading, checking] = [new Work(), new Work()];
@@ -17,8 +17,8 @@
   const account = $derived(settings?.accounts.find((one) => one.current && one.mode === mode));
   const standing: Standing = $derived(
     mode
-      ? { text: word(`services.stripe.${mode}`), tone: mode === 'live' ? 'ok' : 'warn' }
-      : { text: word('services.off'), tone: '' },
+      ? { text: t(`services.stripe.${mode}`), tone: mode === 'live' ? 'ok' : 'warn' }
+      : { text: t('services.off'), tone: '' },
   );
 
   const load = () => loading.do(async () => (settings = await given(client.GET('/api/v1/stripe'))));
@@ -35,37 +35,37 @@
 
 <section class="card" id="stripe" aria-labelledby="stripe-title">
   <header>
-    <h2 id="stripe-title">{word('services.stripe')}</h2>
+    <h2 id="stripe-title">{t('services.stripe')}</h2>
     {#if settings}<ServiceStatusBadge {standing} />{/if}
   </header>
   <div class="in stack">
-    {#if role() !== 'owner'}<p>{word('services.stripe.owners')}</p>{/if}
+    {#if role() !== 'owner'}<p>{t('services.stripe.owners')}</p>{/if}
     {#if loading.problem}<Refusal problem={loading.problem} retry={load} />{/if}
     {#if settings}
       {#if !settings.available}
-        <p>{word('services.stripe.unavailable')}</p>
+        <p>{t('services.stripe.unavailable')}</p>
         <pre translate="no">{CONFIG}</pre>
       {:else if !account}
-        <p>{word('services.stripe.none')}</p>
+        <p>{t('services.stripe.none')}</p>
       {:else}
         <p>
-          {word(account.webhook_seen_at ? 'services.stripe.heard' : 'services.stripe.unheard', {
+          {t(account.webhook_seen_at ? 'services.stripe.heard' : 'services.stripe.unheard', {
             account: account.account,
           })}
         </p>
       {/if}
-      {#if !mode && settings.fallback}<p>{word('services.stripe.fallback', { name: settings.fallback })}</p>{/if}
+      {#if !mode && settings.fallback}<p>{t('services.stripe.fallback', { name: settings.fallback })}</p>{/if}
       {#if checking.problem}<Refusal problem={checking.problem} />{/if}
       {#if settings.available}
         <p class="row">
           {#if account}
             <button class="button" type="button" disabled={checking.busy} onclick={check}>
-              {word('services.stripe.check')}
+              {t('services.stripe.check')}
             </button>
           {/if}
-          <a class="button" href="/admin/payments">{word(account ? 'services.change' : 'services.stripe.set_up')}</a>
+          <a class="button" href="/admin/payments">{t(account ? 'services.change' : 'services.stripe.set_up')}</a>
           <span role="status">
-            {#if checking.busy}{word('services.trying')}{:else if hasPassed}{word('services.stripe.passed')}{/if}
+            {#if checking.busy}{t('services.trying')}{:else if hasPassed}{t('services.stripe.passed')}{/if}
           </span>
         </p>
       {/if}

@@ -2,7 +2,7 @@
 import type { Schemas } from '$lib/api/client';
 import { date } from '$lib/i18n/format';
 import { houseZone } from '$admin/kit/time/days';
-import { word } from 'texts:admin-services';
+import { t } from 'texts:admin-services';
 
 export type Standing = { text: string; tone: 'ok' | 'warn' | 'bad' | '' };
 
@@ -10,15 +10,15 @@ export const when = (at: string, timeStyle: 'short' | 'medium' = 'short'): strin
   date(at, houseZone, { dateStyle: 'medium', timeStyle });
 
 export function mailStanding({ source, server, pause, secret_lost: isLost }: Schemas['MailStatus']): Standing {
-  if (source === 'disabled') return { text: word('services.disabled'), tone: 'warn' };
-  if (!server) return { text: word('services.off'), tone: 'warn' };
-  if (pause || (source === 'saved' && isLost)) return { text: word('services.mail.paused'), tone: 'bad' };
-  return { text: word('services.on'), tone: 'ok' };
+  if (source === 'disabled') return { text: t('services.disabled'), tone: 'warn' };
+  if (!server) return { text: t('services.off'), tone: 'warn' };
+  if (pause || (source === 'saved' && isLost)) return { text: t('services.mail.paused'), tone: 'bad' };
+  return { text: t('services.on'), tone: 'ok' };
 }
 
 export function backupStanding({ condition, verification }: Schemas['BackupStatus']): Standing {
-  if (condition === 'off') return { text: word('services.off'), tone: 'warn' };
-  if (condition === 'ok' && verification?.problem) return { text: word('services.backup.damaged'), tone: 'bad' };
+  if (condition === 'off') return { text: t('services.off'), tone: 'warn' };
+  if (condition === 'ok' && verification?.problem) return { text: t('services.backup.damaged'), tone: 'bad' };
   const tone = condition === 'ok' ? 'ok' : condition === 'failing' ? 'bad' : 'warn';
-  return { text: word(`services.backup.is.${condition}`), tone };
+  return { text: t(`services.backup.is.${condition}`), tone };
 }

@@ -6,15 +6,14 @@
   import Chart from '$admin/reports/takings/Chart.svelte';
   import type { Section } from '$admin/reports/takings/figures';
   import { rowName } from '$admin/reports/takings/names';
-  import { word as reports } from 'texts:admin-reports';
   import { netTickets } from '$admin/reports/sales/pace';
   import Twin from '$admin/reports/sales/Twin.svelte';
   import { rank } from './campaigns';
-  import { word } from 'texts:admin-event-figures';
+  import { t } from 'texts:admin-event-figures+admin-reports';
 
   let { event, sections }: { event: string; sections: Section[] } = $props();
   const id = $props.id();
-  const title = $derived(word('run.campaigns'));
+  const title = $derived(t('run.campaigns'));
   const { campaigns, all } = $derived(rank(sections));
   const [best] = $derived(campaigns);
   const tagged = $derived(campaigns.reduce((sum, { tickets }) => sum + tickets, 0));
@@ -31,8 +30,8 @@
   {@const verdict = campaigns.length > 1 ? 'best' : 'only'}
   <Twin
     {title}
-    answer={word(`run.campaigns.${verdict}`, { tagged, all, name: best.name, n: best.tickets })}
-    note={word('run.campaigns.note')}
+    answer={t(`run.campaigns.${verdict}`, { tagged, all, name: best.name, n: best.tickets })}
+    note={t('run.campaigns.note')}
   >
     {#snippet chart()}
       {#each sections as section (section.currency)}
@@ -42,9 +41,9 @@
     {#snippet table()}
       <thead>
         <tr>
-          <th scope="col">{reports('reports.by.campaign')}</th>
-          <th scope="col" class="n">{reports('reports.column.tickets')}</th>
-          <th scope="col" class="n">{reports('reports.column.takings')}</th>
+          <th scope="col">{t('reports.by.campaign')}</th>
+          <th scope="col" class="n">{t('reports.column.tickets')}</th>
+          <th scope="col" class="n">{t('reports.column.takings')}</th>
         </tr>
       </thead>
       {#each sections as { currency, rows } (currency)}
@@ -64,9 +63,9 @@
   <section class="card" aria-labelledby={id}>
     <header><h2 {id}>{title}</h2></header>
     <div class="in stack">
-      <p>{word('run.campaigns.none')}</p>
+      <p>{t('run.campaigns.none')}</p>
       <p><code translate="no">{example}</code></p>
-      <p><Copy text={example} label={word('run.campaigns.copy')} /></p>
+      <p><Copy text={example} label={t('run.campaigns.copy')} /></p>
     </div>
   </section>
 {/if}

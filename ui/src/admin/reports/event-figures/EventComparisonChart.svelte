@@ -6,7 +6,7 @@
   import Plot from '$admin/reports/sales/Plot.svelte';
   import Twin from '$admin/reports/sales/Twin.svelte';
   import { compare, type Curve, daysOf, type Measure, soldBy, stageOf } from './sales-curves';
-  import { word } from 'texts:admin-event-figures';
+  import { t } from 'texts:admin-event-figures';
 
   type Props = {
     own: Curve;
@@ -19,7 +19,7 @@
   let { own, others, events, measure, onmeasure, oncompare }: Props = $props();
   /** One pattern for each event that can be compared, so that the lines differ without colour. */
   const DASHES = ['none', '7 4', '2 3', '10 3 2 3', '4 8'];
-  const title = $derived(word('run.pace'));
+  const title = $derived(t('run.pace'));
 
   const curves = $derived([own, ...others]);
   const compared = $derived(others.map(({ event }) => event));
@@ -32,7 +32,7 @@
     value === undefined ? '–' : measure === 'share' ? percent(value / 100) : count(value);
   const label = (before = 0) => (before > 0 ? '−' : before ? '+' : '') + count(Math.abs(before));
   const when = (before = 0) =>
-    word(before > 0 ? 'run.pace.before' : before ? 'run.pace.after' : 'run.pace.opening', { n: Math.abs(before) });
+    t(before > 0 ? 'run.pace.before' : before ? 'run.pace.after' : 'run.pace.opening', { n: Math.abs(before) });
   const reading = (i: number) =>
     `${when(days[i])}: ${curves.map((curve, n) => `${curve.title} ${format(series[n]?.[i])}`).join(', ')}`;
 
@@ -40,14 +40,11 @@
     const { mine, theirs, reached } = compare(own, others, measure);
     const [first, second] = reached;
     const verdict = !first ? 'alone' : mine > theirs ? 'ahead' : mine < theirs ? 'behind' : 'level';
-    return word(`run.pace.${verdict}`, {
+    return t(`run.pace.${verdict}`, {
       when: when(stageOf(own)),
-      mine:
-        measure === 'share' ? word('run.pace.share', { share: format(mine) }) : word('run.pace.tickets', { n: mine }),
+      mine: measure === 'share' ? t('run.pace.share', { share: format(mine) }) : t('run.pace.tickets', { n: mine }),
       theirs: format(theirs),
-      other: second
-        ? word('run.pace.average', { n: reached.length })
-        : word('run.pace.one', { title: first?.title ?? '' }),
+      other: second ? t('run.pace.average', { n: reached.length }) : t('run.pace.one', { title: first?.title ?? '' }),
     });
   });
 
@@ -63,10 +60,10 @@
 
 <Twin {title} {answer}>
   <div class="row choices no-print">
-    <span class="either" role="group" aria-label={word('run.pace.measure')}>
+    <span class="either" role="group" aria-label={t('run.pace.measure')}>
       {#each ['share', 'tickets'] as const as one (one)}
         <button type="button" aria-pressed={measure === one} onclick={() => onmeasure(one)}>
-          {word(`run.pace.by.${one}`)}
+          {t(`run.pace.by.${one}`)}
         </button>
       {/each}
     </span>
@@ -74,15 +71,15 @@
       <button
         class="button small"
         type="button"
-        aria-label={word('run.pace.remove', { title: other.title })}
+        aria-label={t('run.pace.remove', { title: other.title })}
         onclick={() => oncompare(compared.filter((id) => id !== other.event))}
       >
         {other.title} <span aria-hidden="true">×</span>
       </button>
     {/each}
     {#if addable.length && others.length < DASHES.length}
-      <select class="input" aria-label={word('run.pace.add')} onchange={({ currentTarget }) => add(currentTarget)}>
-        <option value="">{word('run.pace.add')}</option>
+      <select class="input" aria-label={t('run.pace.add')} onchange={({ currentTarget }) => add(currentTarget)}>
+        <option value="">{t('run.pace.add')}</option>
         {#each addable as event (event.id)}<option value={event.id}>{event.title}</option>{/each}
       </select>
     {/if}
@@ -111,13 +108,13 @@
       {#each curves as curve, nth (nth)}<span>
           <svg aria-hidden="true">{@render line(nth, '0,4 32,4')}</svg>{curve.title}
         </span>{/each}
-      <span class="push">{word('run.pace.axis')}</span>
+      <span class="push">{t('run.pace.axis')}</span>
     </footer>
   {/snippet}
   {#snippet table()}
     <thead>
       <tr>
-        <th scope="col">{word('run.pace.day')}</th>
+        <th scope="col">{t('run.pace.day')}</th>
         {#each curves as curve, nth (nth)}<th scope="col" class="n">{curve.title}</th>{/each}
       </tr>
     </thead>

@@ -11,7 +11,7 @@
   import CampaignSalesChart from './CampaignSalesChart.svelte';
   import FirstTimeCustomerChart from './FirstTimeCustomerChart.svelte';
   import ShowtimeOccupancyChart from './ShowtimeOccupancyChart.svelte';
-  import { word } from 'texts:admin-event-figures';
+  import { t } from 'texts:admin-event-figures';
 
   let { filter, events, postponed }: { filter: Filter; events: Schemas['Event'][]; postponed: string[] } = $props();
   const { event, compare, measure } = $derived(filter);
@@ -29,7 +29,7 @@
 </script>
 
 <div class="stack">
-  <p class="small dim">{word('run.whole')}</p>
+  <p class="small dim">{t('run.whole')}</p>
   <Loaded of={pace}>
     {#snippet children({ own, others })}
       {#if own}
@@ -41,11 +41,14 @@
           onmeasure={(chosen) => change({ measure: chosen === 'tickets' ? chosen : '' })}
           oncompare={(ids) => change({ compare: ids.join() || 'none' })}
         />
-      {:else}<p class="dim">{word('run.none')}</p>{/if}
+      {:else}<p class="dim">{t('run.none')}</p>{/if}
     {/snippet}
   </Loaded>
   <Loaded of={nights}>
-    {#snippet children(occupancy)}{#if occupancy.showtimes.length}<ShowtimeOccupancyChart {occupancy} {postponed} />{/if}{/snippet}
+    {#snippet children(occupancy)}{#if occupancy.showtimes.length}<ShowtimeOccupancyChart
+          {occupancy}
+          {postponed}
+        />{/if}{/snippet}
   </Loaded>
   <Loaded of={firstTimers}>
     {#snippet children(visitors)}{#if visitors.showtimes.length}<FirstTimeCustomerChart {visitors} />{/if}{/snippet}

@@ -6,17 +6,16 @@
   import { count } from '$admin/kit/money/format';
   import { houseZone } from '$admin/kit/time/days';
   import Twin from '$admin/reports/sales/Twin.svelte';
-  import { word as sales } from 'texts:admin-sales';
   import StackedColumnChart from './StackedColumnChart.svelte';
   import { nightName } from './showtime-name';
-  import { word } from 'texts:admin-event-figures';
+  import { t } from 'texts:admin-event-figures+admin-sales';
 
   type Night = Schemas['ShowtimeVisitors'];
   type Visitors = Schemas['Visitors'];
 
   let { visitors }: { visitors: Schemas['FirstTimers'] } = $props();
   const COLUMNS = ['first_timers', 'came_back', 'booked_again', 'returning', 'unknown_tickets'] as const;
-  const title = $derived(word('run.first'));
+  const title = $derived(t('run.first'));
   const { came, booked, known_since: since, showtimes: nights } = $derived(visitors);
   const customers = ({ first_timers, returning }: Visitors) => first_timers + returning;
 
@@ -26,21 +25,21 @@
     const all = customers(visitors[kind]);
     const key = kind === 'came' && first && !back && !again ? 'came.once' : kind;
     return all
-      ? word(`run.first.${key}`, { first, all, share: percent(first / all), back, again })
-      : word('run.first.nobody');
+      ? t(`run.first.${key}`, { first, all, share: percent(first / all), back, again })
+      : t('run.first.nobody');
   });
   const unknown = $derived(came.unknown_tickets + booked.unknown_tickets);
   const note = $derived(
     [
-      word('run.first.counted'),
-      unknown && word('run.first.unknown', { n: unknown }),
-      since && word('run.first.since', { day: date(since, houseZone, { dateStyle: 'long' }) }),
+      t('run.first.counted'),
+      unknown && t('run.first.unknown', { n: unknown }),
+      since && t('run.first.since', { day: date(since, houseZone, { dateStyle: 'long' }) }),
     ]
       .filter(Boolean)
       .join(' '),
   );
   const reading = (night: Night) =>
-    word('run.first.reading', {
+    t('run.first.reading', {
       when: nightName(night),
       first: night.visitors.first_timers,
       returning: night.visitors.returning,
@@ -60,13 +59,13 @@
       {title}
       {nights}
       parts={[
-        { name: word('run.first.back'), tone: 'dark', value: (night) => night.visitors.came_back },
+        { name: t('run.first.back'), tone: 'dark', value: (night) => night.visitors.came_back },
         {
-          name: word(came.came_back ? 'run.first.once' : 'run.first.first_timers'),
+          name: t(came.came_back ? 'run.first.once' : 'run.first.first_timers'),
           tone: 'full',
           value: (night) => night.visitors.first_timers - night.visitors.came_back,
         },
-        { name: word('run.first.returning'), tone: 'light', value: (night) => night.visitors.returning },
+        { name: t('run.first.returning'), tone: 'light', value: (night) => night.visitors.returning },
       ]}
       first={nights.findIndex((night) => night.upcoming)}
       format={count}
@@ -76,16 +75,16 @@
   {#snippet table()}
     <thead>
       <tr>
-        <th scope="col">{sales('sales.date')}</th>
-        {#each COLUMNS as column (column)}<th scope="col" class="n">{word(`run.first.${column}`)}</th>{/each}
+        <th scope="col">{t('sales.date')}</th>
+        {#each COLUMNS as column (column)}<th scope="col" class="n">{t(`run.first.${column}`)}</th>{/each}
       </tr>
     </thead>
     <tbody>
       {#each nights as night (night.showtime)}{@render row(nightName(night), night.visitors)}{/each}
     </tbody>
     <tfoot>
-      {#if nights.some((night) => !night.upcoming)}{@render row(word('run.first.total.came'), came)}{/if}
-      {#if nights.some((night) => night.upcoming)}{@render row(word('run.first.total.booked'), booked)}{/if}
+      {#if nights.some((night) => !night.upcoming)}{@render row(t('run.first.total.came'), came)}{/if}
+      {#if nights.some((night) => night.upcoming)}{@render row(t('run.first.total.booked'), booked)}{/if}
     </tfoot>
   {/snippet}
 </Twin>

@@ -6,11 +6,9 @@
   import Exact from '$lib/components/Exact.svelte';
   import { count } from '$admin/kit/money/format';
   import Twin from '$admin/reports/sales/Twin.svelte';
-  import { word as sales } from 'texts:admin-sales';
   import StackedColumnChart from './StackedColumnChart.svelte';
-  import { tell } from 'texts:admin';
   import { nightName } from './showtime-name';
-  import { word } from 'texts:admin-event-figures';
+  import { t } from 'texts:admin+admin-event-figures+admin-sales';
 
   type Night = Schemas['ShowtimeOccupancy'];
 
@@ -19,7 +17,7 @@
   /** With a lower median than this, not even an empty night counts as behind. */
   const BEHIND_FROM_PERMILLE = 100;
   const COLUMNS = ['sold', 'of_which', 'reserved', 'blocked', 'kept', 'capacity', 'share', 'behind_by'] as const;
-  const title = $derived(word('run.nights'));
+  const title = $derived(t('run.nights'));
   const { showtimes: nights, median_permille: median } = $derived(occupancy);
   /** Rounded down like every other occupancy, so that only a full house reads 100%. */
   const shareOf = (permille: number) => percent(Math.floor(permille / 10) / 100);
@@ -29,22 +27,22 @@
     value: (night: Night) => (seats(night) / Math.max(1, night.capacity - night.blocked - night.kept)) * 100,
   });
   const parts = $derived([
-    part(word('run.nights.subscribers'), 'dark', (night) => night.subscribers),
-    part(word('run.nights.single'), 'full', (night) => night.sold - night.subscribers),
-    part(word('run.nights.reserved'), 'light', (night) => night.reserved),
-    part(word('run.nights.gap'), 'gap', (night) => night.behind_by ?? 0),
+    part(t('run.nights.subscribers'), 'dark', (night) => night.subscribers),
+    part(t('run.nights.single'), 'full', (night) => night.sold - night.subscribers),
+    part(t('run.nights.reserved'), 'light', (night) => night.reserved),
+    part(t('run.nights.gap'), 'gap', (night) => night.behind_by ?? 0),
   ]);
 
   const answer = $derived.by(() => {
-    if (typeof median !== 'number') return word('run.nights.few');
-    if (median < BEHIND_FROM_PERMILLE) return word('run.nights.low', { median: shareOf(median) });
+    if (typeof median !== 'number') return t('run.nights.few');
+    if (median < BEHIND_FROM_PERMILLE) return t('run.nights.low', { median: shareOf(median) });
     const behind = nights.filter((night) => night.behind_by).sort((a, b) => a.permille - b.permille);
-    if (!behind.length) return word('run.nights.even', { median: shareOf(median) });
+    if (!behind.length) return t('run.nights.even', { median: shareOf(median) });
     const named = behind
       .slice(0, NAMED)
-      .map((night) => word('run.nights.short', { when: nightName(night), n: night.behind_by ?? 0 }));
-    if (behind.length > NAMED) named.push(word('run.nights.others', { n: behind.length - NAMED }));
-    return word('run.nights.behind', {
+      .map((night) => t('run.nights.short', { when: nightName(night), n: night.behind_by ?? 0 }));
+    if (behind.length > NAMED) named.push(t('run.nights.others', { n: behind.length - NAMED }));
+    return t('run.nights.behind', {
       n: behind.length,
       median: shareOf(median),
       nights: new Intl.ListFormat(language()).format(named),
@@ -59,9 +57,9 @@
     capacity,
   ];
   const markedName = (night: Night) =>
-    nightName(night) + (postponed.includes(night.showtime) ? ` (${tell('state.postponed')})` : '');
+    nightName(night) + (postponed.includes(night.showtime) ? ` (${t('state.postponed')})` : '');
   const reading = (night: Night) =>
-    word('run.nights.reading', {
+    t('run.nights.reading', {
       when: markedName(night),
       share: shareOf(night.permille),
       sold: night.sold,
@@ -69,14 +67,14 @@
     });
 </script>
 
-<Twin {title} {answer} note={word('run.nights.note')}>
+<Twin {title} {answer} note={t('run.nights.note')}>
   {#snippet chart()}
     <StackedColumnChart
       {title}
       {nights}
       {parts}
       first={nights.findIndex((night) => night.selling)}
-      level={typeof median === 'number' ? { name: word('run.nights.median'), value: median / 10 } : undefined}
+      level={typeof median === 'number' ? { name: t('run.nights.median'), value: median / 10 } : undefined}
       format={(value) => percent(value / 100)}
       {reading}
     />
@@ -84,9 +82,9 @@
   {#snippet table()}
     <thead>
       <tr>
-        <th scope="col">{sales('sales.date')}</th>
+        <th scope="col">{t('sales.date')}</th>
         {#each COLUMNS as column (column)}
-          <th scope="col" class="n">{word(`run.nights.${column}`)}</th>
+          <th scope="col" class="n">{t(`run.nights.${column}`)}</th>
         {/each}
       </tr>
     </thead>

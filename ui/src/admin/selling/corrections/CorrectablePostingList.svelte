@@ -9,7 +9,7 @@
   import PostingCorrectDialog from './PostingCorrectDialog.svelte';
   import { isLockedByClosing, mistakesOf, type Posting } from './correction-effect';
   import { may } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-corrections';
+  import { t } from 'texts:admin-corrections';
 
   type Props = { postings: readonly Posting[]; balance?: number; oncorrected: () => void };
   let { postings, balance, oncorrected }: Props = $props();
@@ -38,15 +38,15 @@
         </div>
       {/each}
       <div>
-        <span class="dim small">{word(`correct.kind.${posting.kind}`)} · {signature(posting.at, posting.by_name)}</span>
+        <span class="dim small">{t(`correct.kind.${posting.kind}`)} · {signature(posting.at, posting.by_name)}</span>
         {#if (may('sell') || may('bank')) && mistakesOf(posting, recordsOnlyTransfers()).length}
-          <button class="button quiet" type="button" onclick={() => (correcting = posting)}>{word('correct')}</button>
+          <button class="button quiet" type="button" onclick={() => (correcting = posting)}>{t('correct')}</button>
         {/if}
       </div>
-      {#if isLockedByClosing(posting)}<p class="small dim">{word('correct.locked')}</p>{/if}
+      {#if isLockedByClosing(posting)}<p class="small dim">{t('correct.locked')}</p>{/if}
       {#each posting.corrections as { id, kind, at, by_name: name, reason } (id)}
         <p class="small">
-          {word(kind === 'reversed' ? 'correct.reversed' : 'correct.method_changed', { reason })}
+          {t(kind === 'reversed' ? 'correct.reversed' : 'correct.method_changed', { reason })}
           <span class="dim">· {signature(at, name)}</span>
         </p>
       {/each}

@@ -17,7 +17,7 @@
   import { amountOf } from '$admin/kit/money/amounts';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { balanceChange, cashChange, mistakesOf, type Posting, type Tender } from './correction-effect';
-  import { word } from 'texts:admin-corrections';
+  import { t } from 'texts:admin-corrections';
 
   /** `balance` is what the buyer owes on the posting's order; it is negative if a refund is to be paid out. */
   type Props = { posting: Posting; balance?: number | undefined; ondone: () => void; onno: () => void };
@@ -44,7 +44,7 @@
   const describe = (tenders: readonly Tender[]) =>
     tenders.map((tender) => `${methodName(tender.method)} ${format(tender.amount)}`).join(' + ') || format(0);
   const describeBalance = (owed: number) =>
-    word(owed > 0 ? 'correct.to_pay' : owed < 0 ? 'correct.to_pay_out' : 'correct.settled', {
+    t(owed > 0 ? 'correct.to_pay' : owed < 0 ? 'correct.to_pay_out' : 'correct.settled', {
       amount: format(Math.abs(owed)),
     });
   const replaced = $derived(mistake === 'method' ? before.filter(({ method }) => method !== 'gift') : before);
@@ -86,10 +86,10 @@
 {/snippet}
 
 <Confirm
-  title={word(
+  title={t(
     kind === 'cash_movement' ? 'correct.title.movement' : kind === 'payout' ? 'correct.title.payout' : 'correct.title',
   )}
-  does={word(`correct.do.${mistake}`)}
+  does={t(`correct.do.${mistake}`)}
   amount={format(amount)}
   busy={work.busy}
   ready={isComplete && !!reason.trim()}
@@ -98,7 +98,7 @@
 >
   <p class="dim">{[describe(before), dateTime(posting.at), posting.by_name].filter(Boolean).join(' · ')}</p>
   {#if mistakes.length > 1}
-    <strong id="correct-mistake">{word('correct.mistake')}</strong>
+    <strong id="correct-mistake">{t('correct.mistake')}</strong>
     <span class="either" role="group" aria-labelledby="correct-mistake">
       {#each mistakes as one (one)}
         <button
@@ -108,44 +108,44 @@
             choose(one);
           }}
         >
-          {word(one === 'never' && kind === 'payout' ? 'correct.mistake.never.payout' : `correct.mistake.${one}`)}
+          {t(one === 'never' && kind === 'payout' ? 'correct.mistake.never.payout' : `correct.mistake.${one}`)}
         </button>
       {/each}
     </span>
   {/if}
   {#if mistake === 'amount'}
     <Amount
-      label={word('correct.amount')}
+      label={t('correct.amount')}
       {currency}
-      wrong={tooMuch ? word('correct.amount.most', { amount: format(most) }) : ''}
+      wrong={tooMuch ? t('correct.amount.most', { amount: format(most) }) : ''}
       bind:text={typed}
     />
   {/if}
   {#if mistake !== 'never'}<Tenders {payment} change={false} />{/if}
   <label class="field">
-    <span>{word('correct.reason')}</span>
+    <span>{t('correct.reason')}</span>
     <input required maxlength="200" autocomplete="off" bind:value={reason} />
   </label>
   {#if isComplete}
-    <strong>{word('correct.effect')}</strong>
+    <strong>{t('correct.effect')}</strong>
     <dl data-effect>
-      {@render change(word(`correct.kind.${kind}`), describe(replaced), describe(after))}
+      {@render change(t(`correct.kind.${kind}`), describe(replaced), describe(after))}
       {#if balance !== undefined && owedMore}
-        {@render change(word('correct.balance'), describeBalance(balance), describeBalance(balance + owedMore))}
+        {@render change(t('correct.balance'), describeBalance(balance), describeBalance(balance + owedMore))}
       {/if}
       {#if posting.till_open && cashMore}
         <div>
-          <dt>{word('correct.cash')}</dt>
+          <dt>{t('correct.cash')}</dt>
           <dd><strong><Exact text={signed(cashMore)} /></strong></dd>
         </div>
       {/if}
     </dl>
     {#if kind === 'payout' && mistake === 'never' && before.some(({ method }) => method === 'gift')}<p>
-        {word('correct.gift')}
+        {t('correct.gift')}
       </p>{/if}
-    {#if posting.till && !posting.till_open}<p>{word('correct.closed')}</p>{/if}
+    {#if posting.till && !posting.till_open}<p>{t('correct.closed')}</p>{/if}
   {/if}
-  <p class="small dim">{word('correct.kept')}</p>
+  <p class="small dim">{t('correct.kept')}</p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>
 

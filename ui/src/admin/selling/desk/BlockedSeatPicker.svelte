@@ -6,9 +6,8 @@
   import { Work } from '$lib/components/work.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { tell } from 'texts:admin';
   import type { Sale } from './sale.svelte';
-  import { word } from 'texts:admin-desk';
+  import { t } from 'texts:admin+admin-desk';
 
   let { sale }: { sale: Sale } = $props();
   type Block = Schemas['Block'];
@@ -71,9 +70,9 @@
 {#if work.problem}<Refusal problem={work.problem} retry={() => work.do(load)} />{/if}
 {#if blocks.length || isOpen}
   <details bind:open={isOpen}>
-    <summary>{word('desk.blocked')}</summary>
+    <summary>{t('desk.blocked')}</summary>
     {#each isOpen ? blocks : [] as block (block.id)}
-      <h3>{block.reason || tell('house.no.reason')}</h3>
+      <h3>{block.reason || t('house.no.reason')}</h3>
       <div class="chips">
         {#each block.places as { id, label } (id)}
           <button
@@ -87,7 +86,7 @@
         {/each}
         {#each (block.areas ?? []).filter(({ area }) => firstWith(area) === block) as { area, quantity } (area)}
           <button class="button small" type="button" onclick={() => chooseArea(block, area)}>
-            {house.areas.find(({ id }) => id === area)?.name}, {word('desk.left', { n: quantity })}
+            {house.areas.find(({ id }) => id === area)?.name}, {t('desk.left', { n: quantity })}
           </button>
         {/each}
       </div>
@@ -96,14 +95,14 @@
 {/if}
 {#if asked}
   <Confirm
-    title={word('desk.blocked.sure')}
-    does={word('desk.blocked.do')}
+    title={t('desk.blocked.sure')}
+    does={t('desk.blocked.do')}
     ready={!sale.usesBlock}
     onyes={agree}
     onno={() => (asked = undefined)}
   >
-    <p>{word('desk.blocked.more', { place: asked.label, reason: asked.block.reason || tell('house.no.reason') })}</p>
-    <p>{word(sale.usesBlock ? 'desk.blocked.other' : 'desk.override.log')}</p>
+    <p>{t('desk.blocked.more', { place: asked.label, reason: asked.block.reason || t('house.no.reason') })}</p>
+    <p>{t(sale.usesBlock ? 'desk.blocked.other' : 'desk.override.log')}</p>
   </Confirm>
 {/if}
 

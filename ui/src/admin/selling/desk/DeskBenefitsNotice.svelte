@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { discountText } from '$admin/subscriptions/memberships/benefit-text';
-  import { word } from 'texts:admin-memberships';
+  import { t } from 'texts:admin-memberships';
   import { sumOf } from '$admin/shared/desk/basket';
   import type { Sale } from './sale.svelte';
 
@@ -22,14 +22,14 @@
   {@const names = new Set(types.flatMap(({ id, name }) => (one.ticket_types.includes(id) ? name : [])))}
   {@const limited = [...(one.discount ? [discountText(one.discount)] : []), ...names].join(', ')}
   {@const all = [
-    limited && `${limited}: ${word('mem.left', { n: leftOf(one), of: one.tickets })}`,
-    one.waives_fees && word('mem.no_fees'),
-    one.free_companion && word('mem.companion'),
+    limited && `${limited}: ${t('mem.left', { n: leftOf(one), of: one.tickets })}`,
+    one.waives_fees && t('mem.no_fees'),
+    one.free_companion && t('mem.companion'),
   ].filter(Boolean)}
   {#if all.length}<p class="note small" data-benefits><strong>{one.name}</strong> · {all.join(' · ')}</p>{/if}
 {/each}
-{#if sale.isPresale}<p class="note small" data-in-presale>{word('mem.in_presale')}</p>{/if}
-{#if sale.isJoining && sale.items.length}<p class="small dim">{word('mem.not_reserved')}</p>{/if}
+{#if sale.isPresale}<p class="note small" data-in-presale>{t('mem.in_presale')}</p>{/if}
+{#if sale.isJoining && sale.items.length}<p class="small dim">{t('mem.not_reserved')}</p>{/if}
 
 <style>
   p {

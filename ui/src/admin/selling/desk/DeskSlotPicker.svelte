@@ -9,7 +9,7 @@
   import { slotsOn } from '$admin/door/scanning/entry-slots';
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { word } from 'texts:admin-desk';
+  import { t } from 'texts:admin-desk';
 
   /** `free` is the live count for the current slot, and unknown at first. */
   let { current, free }: { current: Schemas['Showtime']; free: number | undefined } = $props();
@@ -24,12 +24,12 @@
   );
 </script>
 
-<nav aria-label={word('desk.slots')}>
+<nav aria-label={t('desk.slots')}>
   <input
     class="input"
     type="date"
     max="9999-12-31"
-    aria-label={word('desk.slots.day')}
+    aria-label={t('desk.slots.day')}
     bind:value={() => day ?? slots.value?.day ?? '', (typed) => (day = typed ?? '')}
   />
   {#if slots.current}
@@ -37,9 +37,9 @@
       {@const n = (slot.id === current.id ? free : undefined) ?? slot.places.free}
       <a href="/admin/desk/{slot.id}" aria-current={slot.id === current.id ? 'true' : undefined}>
         <b><Exact text={time(slot.starts_at, slot.zone ?? 'UTC')} /></b>
-        <span class="small dim">{n ? word('desk.left', { n }) : word('desk.gone')}</span>
+        <span class="small dim">{n ? t('desk.left', { n }) : t('desk.gone')}</span>
       </a>
-    {:else}<p class="dim">{word('desk.slots.none')}</p>{/each}
+    {:else}<p class="dim">{t('desk.slots.none')}</p>{/each}
   {/if}
 </nav>
 {#if slots.problem}<Refusal problem={slots.problem} retry={slots.reload} />{/if}

@@ -1,12 +1,11 @@
 <!-- The performances in a sale, each with its tickets and a link back to its seats. -->
 <script lang="ts">
   import { dayShort, money, time } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import type { WantedLine } from '$admin/shared/order-lines/wanted-lines';
   import type { SaleItem } from '$admin/shared/desk/sale-items.svelte';
   import { placesIn, ticketsIn } from '$admin/shared/desk/places';
-  import { word } from 'texts:admin-desk';
+  import { t } from 'texts:admin-desk';
 
   /** `isItemised` shows the prices alone, for a bill that goes on with reductions and fees. */
   type Props = { items: SaleItem[]; lines?: WantedLine[]; isItemised?: boolean; onremove?: (item: SaleItem) => void };
@@ -14,17 +13,17 @@
   const sorted = $derived(items.toSorted((a, b) => a.showtime.starts_at.localeCompare(b.showtime.starts_at)));
 </script>
 
-<ul class="plain" aria-label={word('desk.items')}>
+<ul class="plain" aria-label={t('desk.items')}>
   {#each sorted as item (item.hold.id)}
     {@const { hold, showtime, title, zone } = item}
     {@const when = hold.package
-      ? word('desk.subscription.dates', { n: hold.package.dates.length })
+      ? t('desk.subscription.dates', { n: hold.package.dates.length })
       : `${dayShort(showtime.starts_at, zone)}, ${time(showtime.starts_at, zone)}`}
     <li data-item={showtime.id}>
       <div>
         <a href="/admin/desk/{showtime.id}"><strong>{title}</strong>, <Exact text={when} /></a>
         <span class="dim small">
-          {hold.places.length ? `${word('desk.count', { n: ticketsIn(hold) })}: ` : ''}
+          {hold.places.length ? `${t('desk.count', { n: ticketsIn(hold) })}: ` : ''}
           <Exact text={placesIn([hold], hold.places.length ? 1 : 3)} />
         </span>
       </div>
@@ -33,7 +32,7 @@
         <button
           class="button quiet"
           type="button"
-          aria-label="{say('remove')}: {title}, {when}"
+          aria-label="{t('remove')}: {title}, {when}"
           onclick={() => onremove(item)}
         >
           ×

@@ -5,10 +5,9 @@
   import Head from '$admin/shared/navigation/Head.svelte';
   import { whenOf } from '$admin/catalogue/blocks/showtime-scope';
   import type { Shown } from '$admin/shared/showtimes/programme';
-  import { tell } from 'texts:admin';
   import SaleShowtimeList from './SaleShowtimeList.svelte';
   import { discardSale, linesWith, resumeSale, saleItem, saleItems } from '$admin/shared/desk/sale-items.svelte';
-  import { word } from 'texts:admin-desk';
+  import { t } from 'texts:admin+admin-desk';
 
   let { shown }: { shown: Shown } = $props();
   let instead: HTMLElement | undefined = $state();
@@ -24,13 +23,13 @@
   }
 </script>
 
-<Head title={tell('nav.desk')} />
+<Head title={t('nav.desk')} />
 <section class="slip stack" data-unfinished>
-  <h2>{name ? word('desk.unfinished.for', { name }) : word('desk.unfinished')}</h2>
+  <h2>{name ? t('desk.unfinished.for', { name }) : t('desk.unfinished')}</h2>
   <SaleShowtimeList items={saleItems()} lines={linesWith(saleItems())} />
   <p id="unfinished-question">
-    {#if isInSale}{word('desk.unfinished.same')}
-    {:else}<Filled text={word('desk.unfinished.ask')} title={shown.event.title} when={whenOf(shown.showtime)} />{/if}
+    {#if isInSale}{t('desk.unfinished.same')}
+    {:else}<Filled text={t('desk.unfinished.ask')} title={shown.event.title} when={whenOf(shown.showtime)} />{/if}
   </p>
   <div class="row">
     <button
@@ -41,13 +40,13 @@
       bind:this={instead}
       onclick={startNew}
     >
-      {word('desk.unfinished.instead')}
+      {t('desk.unfinished.instead')}
     </button>
     <button class="button" type="button" disabled={isBusy} onclick={resumeSale}>
-      {word(isInSale ? 'desk.unfinished.carry_on' : 'desk.unfinished.as_well')}
+      {t(isInSale ? 'desk.unfinished.carry_on' : 'desk.unfinished.as_well')}
     </button>
   </div>
-  <p class="small dim">{word('desk.unfinished.hint')}</p>
+  <p class="small dim">{t('desk.unfinished.hint')}</p>
 </section>
 
 <style>

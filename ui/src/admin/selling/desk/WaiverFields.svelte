@@ -1,7 +1,7 @@
 <!-- What is given away with a sale, and why: all of it, some places, or the fees. -->
 <script lang="ts">
   import type { Sale } from './sale.svelte';
-  import { word } from 'texts:admin-desk';
+  import { t } from 'texts:admin-desk';
 
   let { sale, tickets }: { sale: Sale; tickets: number } = $props();
   const REASONS = ['press', 'company', 'sponsor', 'leader', 'companion', 'goodwill'] as const;
@@ -14,10 +14,10 @@
 
 {#if !isFree && !sale.hasSubscription}
   <details bind:open={isOpen}>
-    <summary>{word('desk.waiver')}</summary>
+    <summary>{t('desk.waiver')}</summary>
     {#if isOpen}
       <label class="field">
-        <span>{word('desk.waiver.places')}</span>
+        <span>{t('desk.waiver.places')}</span>
         <input
           type="number"
           min="0"
@@ -26,21 +26,21 @@
           readonly={sale.busy}
           bind:value={() => sale.terms.freePlaces, (freePlaces) => sale.setTerms({ freePlaces })}
         />
-        <span class="hint">{word('desk.waiver.hint')}</span>
+        <span class="hint">{t('desk.waiver.hint')}</span>
       </label>
       <label class="check">
         <input
           type="checkbox"
           disabled={sale.busy}
           bind:checked={() => sale.terms.waivesFees, (waivesFees) => sale.setTerms({ waivesFees })}
-        />{word('desk.waiver.fees')}
+        />{t('desk.waiver.fees')}
       </label>
     {/if}
   </details>
 {/if}
 {#if isFree || sale.waived}
   <label class="field">
-    <span>{word(isFree ? 'desk.free.reason' : 'desk.waiver.reason')}</span>
+    <span>{t(isFree ? 'desk.free.reason' : 'desk.waiver.reason')}</span>
     <input
       maxlength="200"
       required={isFree || !!sale.waiver}
@@ -51,7 +51,7 @@
     />
   </label>
   <datalist id="waiver-reasons">
-    {#each REASONS as reason (reason)}<option value={word(`desk.reason.${reason}`)}></option>{/each}
+    {#each REASONS as reason (reason)}<option value={t(`desk.reason.${reason}`)}></option>{/each}
   </datalist>
 {/if}
 

@@ -6,7 +6,17 @@ import type { Problem } from '$lib/api/problem';
 import type { House } from '$domain/seat-map/house';
 import type { OwnTill } from '$admin/shared/tenders/till.svelte';
 import type { Subscription } from '$admin/shared/subscriptions/subscription';
-import { type Chosen, countsOf, type Offer, offersOf, seatsOf, sumOf, type Typed, typedOf, withHeld } from '$admin/shared/desk/basket';
+import {
+  type Chosen,
+  countsOf,
+  type Offer,
+  offersOf,
+  seatsOf,
+  sumOf,
+  type Typed,
+  typedOf,
+  withHeld,
+} from '$admin/shared/desk/basket';
 import { chosenAt } from './finding';
 import { placesFor } from './holds';
 import type { OpenedBlock } from '$admin/shared/desk/sale-items.svelte';

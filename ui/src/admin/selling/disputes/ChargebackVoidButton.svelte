@@ -15,7 +15,7 @@
   import { Justification } from '$admin/selling/unusual-refunds/justification.svelte';
   import RefundReasonField from '$admin/selling/unusual-refunds/RefundReasonField.svelte';
   import { keptLines } from './kept-after-chargeback';
-  import { word } from 'texts:admin-payments';
+  import { t } from 'texts:admin-payments';
 
   let { order, onchange }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void } = $props();
   const work = new Work();
@@ -42,7 +42,7 @@
     justification.reason = '';
   }
   async function takeBack(): Promise<void> {
-    const reason = justification.reason.trim() || word('dispute.void.reason');
+    const reason = justification.reason.trim() || t('dispute.void.reason');
     const body = { ...terms, donate_to: null, keep_fees: false, to_gift_voucher: false, reason };
     const params = { path: { order: order.id } };
     const changed = await given(client.POST('/api/v1/orders/{order}/refunds', { params, body }));
@@ -53,35 +53,35 @@
 
 {#if (valid.length || kept.length) && chargebackOwed(order).amount}
   <p class="row">
-    {word(`dispute.${what}.more`)}
-    <button class="button" type="button" onclick={ask}>{word(`dispute.${what}`)}</button>
+    {t(`dispute.${what}.more`)}
+    <button class="button" type="button" onclick={ask}>{t(`dispute.${what}`)}</button>
   </p>
 {:else if setOff}
-  <p><Filled text={word('dispute.void.done')} amount={money({ ...order.total, amount: setOff })} /></p>
+  <p><Filled text={t('dispute.void.done')} amount={money({ ...order.total, amount: setOff })} /></p>
 {/if}
 <!-- The wrapper keeps the surrounding note's colour and margins away from the dialog. -->
 {#if isAsking}
   {@const problem = work.problem ?? preview.problem}
   <div>
     <Confirm
-      title={word(`dispute.${what}.sure`)}
-      does={word(`dispute.${what}.do`)}
+      title={t(`dispute.${what}.sure`)}
+      does={t(`dispute.${what}.do`)}
       grave
       busy={work.busy}
       ready={preview.isCurrent && !justification.isMissing}
       onyes={() => work.do(takeBack)}
       onno={() => (isAsking = false)}
     >
-      <p>{word(`dispute.${what}.sure.more`, { places: valid.map((ticket) => ticket.label).join(', ') })}</p>
+      <p>{t(`dispute.${what}.sure.more`, { places: valid.map((ticket) => ticket.label).join(', ') })}</p>
       {#each kept as line (line.line)}
         <!-- Extras always go back with the last ticket. -->
         <label class="check">
           <input type="checkbox" value={line.line} disabled={!!line.extra && valid.length > 0} bind:group={chosen} />
-          {word('dispute.take_back.line', { name: lineName({ ...line, quantity: line.quantity - line.refunded }) })}
+          {t('dispute.take_back.line', { name: lineName({ ...line, quantity: line.quantity - line.refunded }) })}
         </label>
       {/each}
       {#if rest}
-        <p><strong>{word(isCovered ? 'dispute.void.nothing' : 'dispute.void.rest')}</strong></p>
+        <p><strong>{t(isCovered ? 'dispute.void.nothing' : 'dispute.void.rest')}</strong></p>
         <RefundDestinationList returned={rest.returned} hidesDeducted isStale={!preview.isCurrent} />
       {/if}
       <RefundReasonField {justification} />

@@ -5,10 +5,9 @@
   import Filled from '$lib/components/Filled.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { chargebackOwed } from '$admin/selling/orders/balance';
-  import { word as orderWord } from 'texts:admin-orders';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-payments';
+  import { t } from 'texts:admin-orders+admin-payments';
 
   type Props = { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void; onpay: () => void };
   let { order, onchange, onpay }: Props = $props();
@@ -24,18 +23,18 @@
 </script>
 
 {#if balance?.repaid_twice.amount}
-  <p data-repaid-twice><Filled text={word('dispute.twice')} amount={money(balance.repaid_twice)} /></p>
+  <p data-repaid-twice><Filled text={t('dispute.twice')} amount={money(balance.repaid_twice)} /></p>
 {/if}
 {#if balance && chargebackOwed(order).amount}
   <p class="row">
-    <span role="status">{word(balance.written_off ? 'dispute.written_off' : 'dispute.write_off.more')}</span>
+    <span role="status">{t(balance.written_off ? 'dispute.written_off' : 'dispute.write_off.more')}</span>
     <!-- A payment goes to an unpaid amount first, which has its own button. -->
     {#if (may('sell') || may('bank')) && !unpaid?.amount}
-      <button class="button" type="button" onclick={onpay}>{orderWord('owed.record')}</button>
+      <button class="button" type="button" onclick={onpay}>{t('owed.record')}</button>
     {/if}
     {#if may('manage')}
       <button class="button" type="button" aria-disabled={work.busy} onclick={() => work.busy || toggle()}>
-        {word(balance.written_off ? 'dispute.write_off.undo' : 'dispute.write_off')}
+        {t(balance.written_off ? 'dispute.write_off.undo' : 'dispute.write_off')}
       </button>
     {/if}
   </p>

@@ -10,7 +10,7 @@
   import TicketExchangeDialog from './TicketExchangeDialog.svelte';
   import type { Exchanged } from './settlement.svelte';
   import { type OrderPage, Task } from './ticket-action.svelte';
-  import { word } from 'texts:admin-exchange';
+  import { t } from 'texts:admin-exchange';
 
   type Props = { order: Schemas['Order']; picked: Ticket[]; bands: Bands; page: OrderPage };
   let { order, picked, bands, page }: Props = $props();
@@ -21,7 +21,7 @@
   function ondone({ order: now, prints, change }: Exchanged): void {
     task.finish(
       now,
-      change ? word('swap.done.change', { amount: money({ ...now.total, amount: change }) }) : word('swap.done'),
+      change ? t('swap.done.change', { amount: money({ ...now.total, amount: change }) }) : t('swap.done'),
     );
     if (prints)
       printTickets(now, now.exchanges?.at(-1)?.new_tickets).catch((error) => page.onproblem(problemOf(error)));
@@ -29,7 +29,7 @@
 </script>
 
 <button class="button" type="button" disabled={isDisabled} onclick={() => task.open('exchange', order.id, picked)}>
-  {word('swap.open')}
+  {t('swap.open')}
 </button>
 {#if onlyValid(order.tickets).some(hasTypes)}
   <button
@@ -38,7 +38,7 @@
     disabled={isDisabled || !picked.some(hasTypes)}
     onclick={() => task.open('type', order.id, picked)}
   >
-    {word('swap.type')}…
+    {t('swap.type')}…
   </button>
 {/if}
 

@@ -8,10 +8,9 @@
   import { textOf } from '$admin/kit/money/amounts';
   import { printer } from '$admin/shared/printing/printer.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { tell } from 'texts:admin';
   import ExchangeSettlementFields from './ExchangeSettlementFields.svelte';
   import { type Change, type Exchanged, Settlement } from './settlement.svelte';
-  import { word } from 'texts:admin-exchange';
+  import { t } from 'texts:admin+admin-exchange';
 
   type Props = {
     order: Schemas['Order'];
@@ -66,9 +65,9 @@
   <div class="columns" inert={isBusy}>
     {@render children()}
     <form id="exchange" class="stack" onsubmit={confirm}>
-      <h3>{word('swap.difference')}</h3>
+      <h3>{t('swap.difference')}</h3>
       <ExchangeSettlementFields bind:settlement />
-      <label class="check"><input type="checkbox" bind:checked={prints} />{word('swap.print')}</label>
+      <label class="check"><input type="checkbox" bind:checked={prints} />{t('swap.print')}</label>
     </form>
   </div>
   <div class="bottom">
@@ -77,15 +76,15 @@
     {/if}
     {#if isOverLimit || settlement.isBeyondLimit}
       <label class="check alert">
-        <input type="checkbox" bind:checked={settlement.isBeyondLimit} />{word('swap.beyond')}
+        <input type="checkbox" bind:checked={settlement.isBeyondLimit} />{t('swap.beyond')}
       </label>
     {/if}
-    <p class={warning ? 'note warn' : 'small dim'} role="status">{warning || word('swap.safe')}</p>
-    <button class="button" type="button" disabled={isBusy} onclick={() => dialog.close()}>{tell('confirm.no')}</button>
+    <p class={warning ? 'note warn' : 'small dim'} role="status">{warning || t('swap.safe')}</p>
+    <button class="button" type="button" disabled={isBusy} onclick={() => dialog.close()}>{t('confirm.no')}</button>
     <button class="button main" form="exchange" disabled={!settlement.isReady}>
       <span>
         <Filled
-          text={word(
+          text={t(
             !isCurrent || !amount || settlement.isOnInvoice
               ? 'swap.do'
               : amount > 0

@@ -11,13 +11,12 @@
   import { offersOf } from '$admin/shared/desk/basket';
   import { chosenAt } from '$admin/selling/desk/finding';
   import Held from '$admin/selling/desk/Held.svelte';
-  import { word as deskWord } from 'texts:admin-desk';
   import { GROUP_PLACES_MAX } from '$admin/kit/limits';
   import { LiveHouse } from '$admin/shared/showtimes/live-house.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import type { NewHold } from './new-hold.svelte';
   import { nextType, type Seat } from './places';
-  import { word } from 'texts:admin-exchange';
+  import { t } from 'texts:admin-desk+admin-exchange';
 
   let { target = $bindable(), oldTypes }: { target: NewHold; oldTypes: string[] } = $props();
   const live = new LiveHouse(untrack(() => target.showtime));
@@ -84,19 +83,19 @@
   <span class="row" role="status">
     {#if hold}<Held {hold} />{/if}
   </span>
-  {#if hold}<span class="push small dim"><Filled text={deskWord('desk.held')} time={minutes(timeLeft)} /></span>{/if}
+  {#if hold}<span class="push small dim"><Filled text={t('desk.held')} time={minutes(timeLeft)} /></span>{/if}
 </div>
 {#if target.problem}<Refusal problem={target.problem} retry={() => target.update()} />{/if}
 {#each target.needed as override (override)}
   <label class="note warn check">
     <input type="checkbox" value={override} bind:group={target.allowed} onchange={() => target.update()} />
-    <span><strong>{deskWord(`desk.override.${override}`)}</strong><br />{deskWord('desk.override.log')}</span>
+    <span><strong>{t(`desk.override.${override}`)}</strong><br />{t('desk.override.log')}</span>
   </label>
 {/each}
 {#if live.problem}<Refusal problem={live.problem} />
 {:else if house}
   {#if house.count}
-    <p class="small dim">{word('swap.seats.pick')}</p>
+    <p class="small dim">{t('swap.seats.pick')}</p>
     <div class="plan">
       <SeatMap
         bind:this={live.map}
@@ -119,7 +118,7 @@
       {/each}
     </div>
     <details bind:open={isListed}>
-      <summary>{deskWord('desk.list')}</summary>
+      <summary>{t('desk.list')}</summary>
       {#if isListed}<SeatList
           {house}
           section={live.section}
@@ -157,7 +156,7 @@
             value={inArea(area, type.id).reduce((sum, { quantity }) => sum + quantity, 0) || ''}
             oninput={(event) => setCount(area, type.id, event.currentTarget.valueAsNumber)}
           />
-          <span class="hint">{deskWord('desk.left', { n: free })}</span>
+          <span class="hint">{t('desk.left', { n: free })}</span>
         </label>
       {/each}
     {/each}

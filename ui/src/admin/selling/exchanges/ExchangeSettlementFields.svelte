@@ -9,7 +9,7 @@
   import RefundReasonField from '$admin/selling/unusual-refunds/RefundReasonField.svelte';
   import ExchangeCreditOffer from './ExchangeCreditOffer.svelte';
   import type { Settlement } from './settlement.svelte';
-  import { word } from 'texts:admin-exchange';
+  import { t } from 'texts:admin-exchange';
 
   let { settlement = $bindable() }: { settlement: Settlement } = $props();
   const { preview, payment, amount, isCurrent } = $derived(settlement);
@@ -25,16 +25,16 @@
 
 {#if preview}
   <div>
-    {@render line(word('swap.new_value'), preview.new_value.amount)}
+    {@render line(t('swap.new_value'), preview.new_value.amount)}
     {#each includedReductions(preview.receipt ?? {}) as reduction, n (n)}
       <p class="line small dim">
         <span>{reduction.name}</span><span class="num"><Exact text={isCurrent ? reduction.amount : '–'} /></span>
       </p>
     {/each}
-    {@render line(word('swap.old_value'), -preview.old_value.amount)}
-    {#if preview.kept.amount}{@render line(word('swap.kept'), preview.kept.amount)}{/if}
+    {@render line(t('swap.old_value'), -preview.old_value.amount)}
+    {#if preview.kept.amount}{@render line(t('swap.kept'), preview.kept.amount)}{/if}
     <label class="line">
-      <span>{word('swap.fee', { currency })}</span>
+      <span>{t('swap.fee', { currency })}</span>
       <input
         class="input num"
         inputmode="decimal"
@@ -45,24 +45,24 @@
         onkeydown={(event) => event.key === 'Enter' && event.preventDefault()}
       />
     </label>
-    {#if settlement.feeAmount === undefined}<p class="line small bad" role="alert">{word('swap.fee.wrong')}</p>{/if}
+    {#if settlement.feeAmount === undefined}<p class="line small bad" role="alert">{t('swap.fee.wrong')}</p>{/if}
     {#if settlement.waivesDifference || preview.new_value.amount > preview.old_value.amount}
       <label class="check">
-        <input type="checkbox" bind:checked={settlement.waivesDifference} />{word('swap.waive')}
+        <input type="checkbox" bind:checked={settlement.waivesDifference} />{t('swap.waive')}
       </label>
     {/if}
   </div>
   <div class="figure" role="status">
-    {#if settlement.isOnInvoice}{word(amount > 0 ? 'swap.invoice.more' : 'swap.invoice.less')}
-    {:else}{word(amount > 0 ? 'swap.take' : amount < 0 ? 'swap.return' : 'swap.even')}{/if}
+    {#if settlement.isOnInvoice}{t(amount > 0 ? 'swap.invoice.more' : 'swap.invoice.less')}
+    {:else}{t(amount > 0 ? 'swap.take' : amount < 0 ? 'swap.return' : 'swap.even')}{/if}
     <b class="num" data-difference><Exact text={show(Math.abs(amount))} /></b>
   </div>
   {#if preview.new_value.amount < preview.old_value.amount}
     <label class="field">
-      <span>{word('swap.lower')}</span>
+      <span>{t('swap.lower')}</span>
       <select bind:value={settlement.lowerPrice}>
         {#each ['refund', 'credit', 'keep'] as const as one (one)}<option value={one}>
-            {word(`swap.lower.${one}`)}
+            {t(`swap.lower.${one}`)}
           </option>{/each}
       </select>
     </label>
@@ -78,15 +78,19 @@
     {/await}
   {/if}
   {#if preview.returned?.to_pay_out.amount}
-    <label class="check"><input type="checkbox" bind:checked={settlement.paysOutLater} />{word('swap.later')}</label>
+    <label class="check"><input type="checkbox" bind:checked={settlement.paysOutLater} />{t('swap.later')}</label>
   {/if}
   {#if payment}
-    {#if customer && !payment.terms.out}<ExchangeCreditOffer id={customer} {payment} onused={() => tenders?.focus()} />{/if}
+    {#if customer && !payment.terms.out}<ExchangeCreditOffer
+        id={customer}
+        {payment}
+        onused={() => tenders?.focus()}
+      />{/if}
     {#key payment}<Tenders bind:this={tenders} {payment} isRestLarge={false} />{/key}
     <p class="small"><TillNote till={settlement.till} {currency} /></p>
   {/if}
   <RefundReasonField justification={settlement.justification} isPayout />
-{:else}<p class="dim">{word('swap.difference.hint')}</p>{/if}
+{:else}<p class="dim">{t('swap.difference.hint')}</p>{/if}
 
 <style>
   .line {

@@ -11,7 +11,7 @@
   import { Paged } from '$admin/kit/paged.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { momentOf } from '$admin/kit/time/wall';
-  import { word } from 'texts:admin-exchange';
+  import { t } from 'texts:admin-exchange';
 
   type Proposal = Schemas['ExchangeProposal'];
   type Props = {
@@ -44,26 +44,26 @@
   }
 </script>
 
-<h3 id="exchange-dates">{word('swap.performance')}</h3>
+<h3 id="exchange-dates">{t('swap.performance')}</h3>
 {#if others}
   <label class="field">
-    <span>{word('swap.event')}</span>
+    <span>{t('swap.event')}</span>
     <select bind:value={event} onchange={() => onchoose()} {@attach (select) => select.focus()}>
       {#each others as { id, title } (id)}<option value={id}>{title}</option>{/each}
     </select>
   </label>
 {:else}
   <button class="button" type="button" disabled={work.busy} onclick={() => work.do(loadEvents)}>
-    {word('swap.event.other')}
+    {t('swap.event.other')}
   </button>
 {/if}
 {#if work.problem}<Refusal problem={work.problem} />{/if}
 <label class="field">
-  <span>{word('swap.from')}</span><input type="date" bind:value={day} onchange={() => onchoose()} />
+  <span>{t('swap.from')}</span><input type="date" bind:value={day} onchange={() => onchoose()} />
 </label>
 {#if list.problem}<Refusal problem={list.problem} retry={() => list.load()} />{/if}
 {#if list.items?.length}
-  <p class="small dim">{word('swap.before_fee')}</p>
+  <p class="small dim">{t('swap.before_fee')}</p>
   <div class="dates" role="radiogroup" aria-labelledby="exchange-dates">
     {#each list.items as proposal (proposal.showtime)}
       {@const { showtime, starts_at: start, availability, difference, current } = proposal}
@@ -77,7 +77,7 @@
         />
         <span>
           <strong><Exact text="{dayShort(start, proposal.zone)}, {time(start, proposal.zone)}" /></strong><br />
-          <span class="small">{current ? word('swap.current') : sayIf(`swap.${availability}`)}</span>
+          <span class="small">{current ? t('swap.current') : sayIf(`swap.${availability}`)}</span>
         </span>
         {#if difference}<span class="push num">
             <Exact text={signedIn(difference.currency)(difference.amount)} />
@@ -85,8 +85,8 @@
       </label>
     {/each}
   </div>
-{:else if list.items}<p class="dim">{word('swap.none')}</p>{/if}
-{#if list.next}<button class="button" type="button" onclick={() => list.more()}>{word('swap.more')}</button>{/if}
+{:else if list.items}<p class="dim">{t('swap.none')}</p>{/if}
+{#if list.next}<button class="button" type="button" onclick={() => list.more()}>{t('swap.more')}</button>{/if}
 
 <style>
   .dates {

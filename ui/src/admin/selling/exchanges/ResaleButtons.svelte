@@ -6,7 +6,7 @@
   import Confirm from '$admin/kit/Confirm.svelte';
   import { isOnResale, type Ticket } from '$admin/shared/orders/ticket-groups';
   import { type OrderPage, Task } from './ticket-action.svelte';
-  import { word } from 'texts:admin-exchange';
+  import { t } from 'texts:admin-exchange';
 
   let { order, picked, page }: { order: Schemas['Order']; picked: Ticket[]; page: OrderPage } = $props();
   const task = new Task(() => page);
@@ -14,7 +14,7 @@
   async function offer(): Promise<void> {
     const request = { params: { path: { order: order.id } }, body: { tickets: task.tickets.map(({ id }) => id) } };
     const now = await given(client.POST('/api/v1/orders/{order}/returns', request));
-    task.finish(now, word('swap.resale.done', { n: task.tickets.length }));
+    task.finish(now, t('swap.resale.done', { n: task.tickets.length }));
   }
   async function takeBack(): Promise<void> {
     const ids = picked.filter(isOnResale).map(({ id }) => id);
@@ -22,28 +22,28 @@
     for (const ticket of ids)
       now = await given(client.DELETE('/api/v1/tickets/{ticket}/return', { params: { path: { ticket } } }));
     const isWaiting = now.tickets.some(({ id, resale }) => ids.includes(id) && resale === 'wanted_back');
-    task.finish(now, word(isWaiting ? 'swap.back.waiting' : 'swap.back.done', { n: ids.length }));
+    task.finish(now, t(isWaiting ? 'swap.back.waiting' : 'swap.back.done', { n: ids.length }));
   }
 </script>
 
 {#if picked.some(isOnResale)}
-  <button class="button" type="button" onclick={() => task.attempt(takeBack)}>{word('swap.back')}</button>
+  <button class="button" type="button" onclick={() => task.attempt(takeBack)}>{t('swap.back')}</button>
 {:else}
   <button class="button" type="button" disabled={!picked.length} onclick={() => task.open('resale', order.id, picked)}>
-    {word('swap.resale')}…
+    {t('swap.resale')}…
   </button>
 {/if}
 {#if task.kind}
   {@const n = task.tickets.length}
   {@const amounts = task.options.flatMap(({ resale }) => resale?.amount ?? [])}
   <Confirm
-    title={word('swap.resale.sure', { n })}
-    does={word('swap.resale')}
+    title={t('swap.resale.sure', { n })}
+    does={t('swap.resale')}
     busy={task.isBusy}
     onyes={() => task.attempt(offer)}
     onno={task.close}
   >
-    <p><Filled text={word('swap.resale.more', { n })} amount={money(sum(amounts, order.total.currency))} /></p>
-    {#if task.tickets.some(({ season_ticket }) => season_ticket)}<p>{word('swap.resale.season')}</p>{/if}
+    <p><Filled text={t('swap.resale.more', { n })} amount={money(sum(amounts, order.total.currency))} /></p>
+    {#if task.tickets.some(({ season_ticket }) => season_ticket)}<p>{t('swap.resale.season')}</p>{/if}
   </Confirm>
 {/if}

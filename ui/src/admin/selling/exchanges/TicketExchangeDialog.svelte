@@ -11,7 +11,7 @@
   import ExchangeSeatPicker from './ExchangeSeatPicker.svelte';
   import ExchangeShowtimePicker from './ExchangeShowtimePicker.svelte';
   import type { Exchanged } from './settlement.svelte';
-  import { word } from 'texts:admin-exchange';
+  import { t } from 'texts:admin-exchange';
 
   type Props = {
     order: Schemas['Order'];
@@ -26,9 +26,8 @@
   const hold = $derived(target?.hold);
   const change = $derived(hold && { tickets: tickets.map(({ id }) => id), holds: [hold.id] });
   const warning = $derived.by(() => {
-    if (hold && ticketsIn(hold) !== tickets.length)
-      return word('swap.count', { n: ticketsIn(hold), old: tickets.length });
-    return tickets.some(({ holder }) => holder) ? word('swap.transferred') : '';
+    if (hold && ticketsIn(hold) !== tickets.length) return t('swap.count', { n: ticketsIn(hold), old: tickets.length });
+    return tickets.some(({ holder }) => holder) ? t('swap.transferred') : '';
   });
 
   const itemOf = (ticket?: Ticket) => order.items.find(({ showtime }) => showtime === ticket?.showtime);
@@ -57,7 +56,7 @@
 
 <ExchangeFrameDialog
   {order}
-  title={word('swap.title', { n: tickets.length })}
+  title={t('swap.title', { n: tickets.length })}
   {change}
   {fee}
   {warning}
@@ -66,7 +65,7 @@
   {onclose}
 >
   <div class="stack">
-    <h3>{word('swap.old_value')}</h3>
+    <h3>{t('swap.old_value')}</h3>
     {#each groupBy(tickets, ({ showtime }) => showtime) as group (group[0].id)}
       {@const [first] = group}
       <p class="old">
@@ -77,14 +76,20 @@
         <span class="small"><Exact text={describe(group)} /></span>
       </p>
     {/each}
-    {#if tickets.some(({ season_ticket }) => season_ticket)}<p class="small dim">{word('swap.allowance')}</p>{/if}
-    <ExchangeShowtimePicker order={order.id} {tickets} zone={zoneOf(tickets[0])} chosen={target?.showtime} onchoose={choose} />
+    {#if tickets.some(({ season_ticket }) => season_ticket)}<p class="small dim">{t('swap.allowance')}</p>{/if}
+    <ExchangeShowtimePicker
+      order={order.id}
+      {tickets}
+      zone={zoneOf(tickets[0])}
+      chosen={target?.showtime}
+      onchoose={choose}
+    />
   </div>
   <div class="stack">
-    <h3>{word('swap.seats')}</h3>
-    {#if keptTypes.length}<p class="note">{word('swap.keeps_type', { names: list([...new Set(keptTypes)]) })}</p>{/if}
+    <h3>{t('swap.seats')}</h3>
+    {#if keptTypes.length}<p class="note">{t('swap.keeps_type', { names: list([...new Set(keptTypes)]) })}</p>{/if}
     {#if target}{#key target}<ExchangeSeatPicker bind:target oldTypes={tickets.map(typeOf)} />{/key}
-    {:else}<p class="dim">{word('swap.seats.hint')}</p>{/if}
+    {:else}<p class="dim">{t('swap.seats.hint')}</p>{/if}
   </div>
 </ExchangeFrameDialog>
 

@@ -2,10 +2,17 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import Exact from '$lib/components/Exact.svelte';
-  import { type Bands, groupBy, namesOf, type Ticket, typesFor, UNGROUPED_MAX } from '$admin/shared/orders/ticket-groups';
+  import {
+    type Bands,
+    groupBy,
+    namesOf,
+    type Ticket,
+    typesFor,
+    UNGROUPED_MAX,
+  } from '$admin/shared/orders/ticket-groups';
   import ExchangeFrameDialog from './ExchangeFrameDialog.svelte';
   import type { Exchanged } from './settlement.svelte';
-  import { word } from 'texts:admin-exchange';
+  import { t } from 'texts:admin-exchange';
 
   type Props = {
     order: Schemas['Order'];
@@ -30,12 +37,12 @@
     }),
   );
   const change = $derived(changed.length ? { tickets: [], holds: [], ticket_types: changed } : undefined);
-  const warning = $derived(tickets.some(({ holder }) => holder) ? word('swap.transferred') : '');
+  const warning = $derived(tickets.some(({ holder }) => holder) ? t('swap.transferred') : '');
 </script>
 
-<ExchangeFrameDialog {order} title={word('swap.type')} {change} {warning} {ondone} {onclose}>
+<ExchangeFrameDialog {order} title={t('swap.type')} {change} {warning} {ondone} {onclose}>
   <div class="stack">
-    <p>{word('swap.type.more')}</p>
+    <p>{t('swap.type.more')}</p>
     {#each groups as group (group[0].id)}
       {@const [first] = group}
       {@const { band, type } = namesOf(bands, first)}
@@ -44,7 +51,7 @@
         <select bind:value={() => chosen[first.id] ?? first.ticket_type ?? '', (id) => (chosen[first.id] = id)}>
           {#each typesFor(bands, first) as { id, name } (id)}<option value={id}>{name}</option>{/each}
         </select>
-        {#if type}<span class="hint">{word('swap.type.was', { type })}</span>{/if}
+        {#if type}<span class="hint">{t('swap.type.was', { type })}</span>{/if}
       </label>
     {/each}
   </div>

@@ -6,7 +6,7 @@
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import Field from '$admin/kit/Field.svelte';
   import ShortGiftCodeWarning from '$admin/shared/order-lines/ShortGiftCodeWarning.svelte';
-  import { word } from 'texts:admin-gifts';
+  import { t } from 'texts:admin-gifts';
 
   type Props = {
     gift: Schemas['GiftVoucher'];
@@ -29,24 +29,24 @@
 </script>
 
 <ActionDialog
-  title={word(`gifts.${action}.do`)}
-  does={word(`gifts.${action}.do`)}
+  title={t(`gifts.${action}.do`)}
+  does={t(`gifts.${action}.do`)}
   grave={action === 'replace'}
   ready={action === 'unblock' || !!reason.trim()}
   request={[reason, code]}
   run={async (headers) => ondone((await send(headers)).id)}
   {onno}
 >
-  <p><Filled text={word(`gifts.${action}.effect`)} code={gift.code} amount={show(gift.balance)} /></p>
+  <p><Filled text={t(`gifts.${action}.effect`)} code={gift.code} amount={show(gift.balance)} /></p>
   {#if action === 'block' && gift.reserved}
-    <p class="note warn"><span><Filled text={word('gifts.block.reserved')} amount={show(gift.reserved)} /></span></p>
+    <p class="note warn"><span><Filled text={t('gifts.block.reserved')} amount={show(gift.reserved)} /></span></p>
   {/if}
-  <Field label={word('gifts.reason')} optional={action === 'unblock'} maxlength={200} bind:value={reason} />
+  <Field label={t('gifts.reason')} optional={action === 'unblock'} maxlength={200} bind:value={reason} />
   {#if action === 'replace'}
     <Field
-      label={word('gifts.replace.code')}
+      label={t('gifts.replace.code')}
       optional
-      hint={word('gifts.code.hint')}
+      hint={t('gifts.code.hint')}
       maxlength={32}
       autocapitalize="characters"
       spellcheck="false"

@@ -16,7 +16,7 @@
   import { OwnTill } from '$admin/shared/tenders/till.svelte';
   import TillNote from '$admin/shared/tenders/TillNote.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { word } from 'texts:admin-gifts';
+  import { t } from 'texts:admin-gifts';
 
   type Props = {
     gift: Schemas['GiftVoucher'];
@@ -60,8 +60,8 @@
 </script>
 
 <Confirm
-  title={word('gifts.void.do')}
-  does={word('gifts.void.do')}
+  title={t('gifts.void.do')}
+  does={t('gifts.void.do')}
   grave
   busy={work.busy}
   ready={!!reason.trim() && (how !== 'payout' || !payment.missing)}
@@ -70,27 +70,27 @@
 >
   <p>
     <Filled
-      text={word(voiding.order ? 'gifts.void.order' : 'gifts.void.effect')}
+      text={t(voiding.order ? 'gifts.void.order' : 'gifts.void.effect')}
       code={gift.code}
       amount={show(gift.balance)}
     />
   </p>
   <label class="field">
-    <span>{word('gifts.reason')}</span><input maxlength="200" autocomplete="off" bind:value={reason} />
+    <span>{t('gifts.reason')}</span><input maxlength="200" autocomplete="off" bind:value={reason} />
   </label>
   {#if paid}
     <label class="check">
       <input type="radio" name="how" value="sale" bind:group={how} />
       <span>
-        <strong>{word('gifts.void.sale')}</strong><br />
+        <strong>{t('gifts.void.sale')}</strong><br />
         <span class="dim">
-          <Filled text={word('gifts.void.sale.more')} {paid} />
-          {voiding.sale_desk ? word('gifts.void.sale.till', { desk: voiding.sale_desk }) : ''}
+          <Filled text={t('gifts.void.sale.more')} {paid} />
+          {voiding.sale_desk ? t('gifts.void.sale.till', { desk: voiding.sale_desk }) : ''}
         </span>
       </span>
     </label>
     <label class="check">
-      <input type="radio" name="how" value="payout" bind:group={how} /><strong>{word('gifts.void.payout')}</strong>
+      <input type="radio" name="how" value="payout" bind:group={how} /><strong>{t('gifts.void.payout')}</strong>
     </label>
   {/if}
   {#if how === 'payout'}

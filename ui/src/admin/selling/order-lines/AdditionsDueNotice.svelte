@@ -4,7 +4,7 @@
   import { money } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
   import { inMoney, refundsDue } from '$admin/shared/orders/owed';
-  import { word } from 'texts:admin-lines';
+  import { t } from 'texts:admin-lines';
 
   let { additions }: { additions: Schemas['OrderAddition'][] } = $props();
   const read = ({ order }: Schemas['OrderAddition']) =>
@@ -17,9 +17,9 @@
   {#each orders as order (order.id)}
     {#each refundsDue(order) as refund (refund.id)}
       <div class="note warn row" data-addition-due>
-        <strong><Filled text={word('give_back.later')} amount={money(inMoney(refund))} /></strong>
+        <strong><Filled text={t('give_back.later')} amount={money(inMoney(refund))} /></strong>
         <a class="button push" href="/admin/order/{order.id}?payout={refund.id}">
-          <span><Filled text={word('give_back.later.open')} reference={order.booking_reference} /></span>
+          <span><Filled text={t('give_back.later.open')} reference={order.booking_reference} /></span>
         </a>
       </div>
     {/each}

@@ -6,7 +6,7 @@
   import { Query } from '$admin/kit/query.svelte';
   import type { Offer } from '$admin/shared/order-lines/line-form';
   import OrderLineSellDialog from '$admin/shared/order-lines/OrderLineSellDialog.svelte';
-  import { word } from 'texts:admin-lines';
+  import { t } from 'texts:admin-lines';
 
   let { order, performanceOf }: { order: Schemas['Order']; performanceOf: (showtime: string) => string } = $props();
   let isOpen = $state(false);
@@ -32,8 +32,13 @@
 </script>
 
 {#if offer}
-  <button class="button" type="button" onclick={() => (isOpen = true)}>{word('sell.later')}</button>
+  <button class="button" type="button" onclick={() => (isOpen = true)}>{t('sell.later')}</button>
   {#if isOpen}
-    <OrderLineSellDialog {offer} addsTo={order.id} ondone={({ id }) => go(`/admin/order/${id}`)} onno={() => (isOpen = false)} />
+    <OrderLineSellDialog
+      {offer}
+      addsTo={order.id}
+      ondone={({ id }) => go(`/admin/order/${id}`)}
+      onno={() => (isOpen = false)}
+    />
   {/if}
 {/if}

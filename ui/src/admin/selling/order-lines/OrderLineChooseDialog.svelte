@@ -7,7 +7,7 @@
   import { focusFirstField } from '$admin/shared/order-lines/dialog-focus';
   import { type Offer, readTyped, typedOf } from '$admin/shared/order-lines/line-form';
   import { totalOf, type WantedLine } from '$admin/shared/order-lines/wanted-lines';
-  import { word } from 'texts:admin-lines';
+  import { t } from 'texts:admin-lines';
 
   type Props = { offer: Offer; lines: WantedLine[]; ondone: (lines: WantedLine[]) => void; onno: () => void };
   let { offer, lines: before, ondone, onno }: Props = $props();
@@ -17,8 +17,8 @@
 </script>
 
 <Confirm
-  title={word('sell.title')}
-  does={word(lines.length ? 'sell.add' : 'sell.add.none')}
+  title={t('sell.title')}
+  does={t(lines.length ? 'sell.add' : 'sell.add.none')}
   amount={money({ amount: totalOf(lines), currency: offer.currency })}
   ready={!wrong.length}
   onyes={() => ondone(lines)}

@@ -5,7 +5,6 @@
   import { Once } from '$lib/api/idempotency';
   import { money } from '$lib/i18n/format';
   import { lineName } from '$domain/order-lines/lines';
-  import { tell as linesWord } from 'texts:lines';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { Work } from '$lib/components/work.svelte';
@@ -14,15 +13,13 @@
   import CancellationInvoiceNotice from '$admin/selling/orders/CancellationInvoiceNotice.svelte';
   import { refundPreview } from '$admin/selling/orders/refund-preview.svelte';
   import RefundDestinationList from '$admin/selling/orders/RefundDestinationList.svelte';
-  import { word as orders } from 'texts:admin-orders';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { Justification } from '$admin/selling/unusual-refunds/justification.svelte';
   import RefundReasonField from '$admin/selling/unusual-refunds/RefundReasonField.svelte';
-  import { tell } from 'texts:admin';
   import RefundDonationField from './RefundDonationField.svelte';
   import { refundableLines } from './refundable-lines';
   import { isTakings } from '$admin/shared/order-lines/wanted-lines';
-  import { word } from 'texts:admin-lines';
+  import { t } from 'texts:admin+admin-lines+admin-orders+lines';
 
   type Props = {
     order: Schemas['Order'];
@@ -69,8 +66,8 @@
 </script>
 
 <Confirm
-  title={word('give_back.title')}
-  does={word(!sum || !isReady ? 'give_back' : terms.donate_to ? 'give_back.donate.do' : 'give_back.do')}
+  title={t('give_back.title')}
+  does={t(!sum || !isReady ? 'give_back' : terms.donate_to ? 'give_back.donate.do' : 'give_back.do')}
   amount={sum && money(sum)}
   busy={work.busy}
   ready={isReady && !justification.isMissing}
@@ -87,8 +84,8 @@
           <input type="checkbox" bind:checked={row.isChosen} />
           <span>
             {lineName({ ...line, quantity: left })}
-            {#if line.collected_at}<span class="tag warn">{word('give_back.collected')}</span>{/if}
-            {#if line.instead_of}<span class="tag">{linesWord('lines.instead')}</span>{/if}
+            {#if line.collected_at}<span class="tag warn">{t('give_back.collected')}</span>{/if}
+            {#if line.instead_of}<span class="tag">{t('lines.instead')}</span>{/if}
             {#if performance}<br /><span class="small dim">{performance}</span>{/if}
           </span>
         </label>
@@ -99,7 +96,7 @@
             required
             min="1"
             max={left}
-            aria-label={word('give_back.quantity', { name: line.name })}
+            aria-label={t('give_back.quantity', { name: line.name })}
             bind:value={row.quantity}
           />
         {/if}
@@ -111,17 +108,17 @@
       </div>
     {/each}
   </div>
-  {#if !chosen.length}<p class="dim">{word('give_back.choose')}</p>{/if}
-  {#if chosen.some(({ line }) => line.kind === 'gift_voucher')}<p>{word('give_back.gift')}</p>{/if}
+  {#if !chosen.length}<p class="dim">{t('give_back.choose')}</p>{/if}
+  {#if chosen.some(({ line }) => line.kind === 'gift_voucher')}<p>{t('give_back.gift')}</p>{/if}
   {#each chosen.flatMap(({ line }) => line.membership?.id ?? []) as id (id)}
-    <p>{word('give_back.membership')}</p>
+    <p>{t('give_back.membership')}</p>
     <MembershipEndNotice {id} />
   {/each}
   <RefundReasonField {justification} isOffered />
   {#if preview.problem}<Refusal problem={preview.problem} />{/if}
   {#if sum?.amount && order.unpaid}<CancellationInvoiceNotice amount={sum} unpaid={order.unpaid} />
   {:else if sum}
-    {@const text = terms.donate_to ? orders('owed.donate.preview') : tell('refund.preview')}
+    {@const text = terms.donate_to ? t('owed.donate.preview') : t('refund.preview')}
     <p><strong data-preview><Filled {text} price={preview.isCurrent ? money(sum) : '–'} /></strong></p>
   {/if}
   {#if sum && !terms.donate_to}
@@ -136,7 +133,7 @@
     <label class="check">
       <input type="checkbox" disabled={!!fund} bind:checked={toVoucher} />
       <span>
-        <strong>{orders('owed.to_voucher')}</strong><br /><span class="dim">{orders('owed.to_voucher.more')}</span>
+        <strong>{t('owed.to_voucher')}</strong><br /><span class="dim">{t('owed.to_voucher.more')}</span>
       </span>
     </label>
     <RefundDonationField disabled={toVoucher} bind:fund />

@@ -1,7 +1,7 @@
 <!-- In a refund: the customer gives the money to a fund instead. -->
 <script lang="ts">
   import { readOpenFunds } from '$admin/catalogue/extras/read-extras';
-  import { word } from 'texts:admin-lines';
+  import { t } from 'texts:admin-lines';
 
   let { fund = $bindable(), disabled }: { fund: string | null; disabled: boolean } = $props();
   const reading = readOpenFunds().catch(() => []);
@@ -13,15 +13,15 @@
     <label class="check">
       <input type="checkbox" {disabled} bind:checked={() => !!fund, (isOn) => (fund = isOn ? first.id : null)} />
       <span>
-        <strong>{word('give_back.donate')}</strong><br />
+        <strong>{t('give_back.donate')}</strong><br />
         <span class="dim">
-          {second ? word('give_back.donate.any') : word('give_back.donate.one', { fund: first.name })}
+          {second ? t('give_back.donate.any') : t('give_back.donate.one', { fund: first.name })}
         </span>
       </span>
     </label>
     {#if fund && second}
       <label class="field">
-        <span>{word('give_back.fund')}</span>
+        <span>{t('give_back.fund')}</span>
         <select bind:value={fund}>
           {#each funds as { id, name } (id)}<option value={id}>{name}</option>{/each}
         </select>

@@ -7,7 +7,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import type { Offer } from '$admin/shared/order-lines/line-form';
   import OrderLineSellDialog from '$admin/shared/order-lines/OrderLineSellDialog.svelte';
-  import { word } from 'texts:admin-lines';
+  import { t } from 'texts:admin-lines';
 
   const reading = readOpenFunds().catch(() => []);
   const work = new Work();
@@ -24,8 +24,12 @@
 
 {#await reading then funds}
   {#if funds.length}
-    <button class="button" type="button" onclick={() => work.do(open)}>{word('sell.donation')}</button>
+    <button class="button" type="button" onclick={() => work.do(open)}>{t('sell.donation')}</button>
   {/if}
 {/await}
 {#if work.problem}<Refusal problem={work.problem} />{/if}
-{#if offer}<OrderLineSellDialog {offer} ondone={({ id }) => go(`/admin/order/${id}`)} onno={() => (offer = undefined)} />{/if}
+{#if offer}<OrderLineSellDialog
+    {offer}
+    ondone={({ id }) => go(`/admin/order/${id}`)}
+    onno={() => (offer = undefined)}
+  />{/if}

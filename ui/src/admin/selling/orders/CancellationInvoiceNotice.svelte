@@ -3,7 +3,7 @@
   import { type Money, money } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
   import { splitRefund } from '$domain/payments/cancellation';
-  import { word } from 'texts:admin-orders';
+  import { t } from 'texts:admin-orders';
 
   let { amount, unpaid }: { amount: Money; unpaid: Money } = $props();
   const { deducted, paidBack, left } = $derived(splitRefund(amount.amount, unpaid.amount));
@@ -11,10 +11,10 @@
 </script>
 
 <p data-preview>
-  <strong><Filled text={word('owed.effect.deducted')} amount={format(deducted)} /></strong><br />
+  <strong><Filled text={t('owed.effect.deducted')} amount={format(deducted)} /></strong><br />
   {#if paidBack}
-    <strong><Filled text={word('owed.effect.paid_back')} amount={format(paidBack)} /></strong>
+    <strong><Filled text={t('owed.effect.paid_back')} amount={format(paidBack)} /></strong>
   {:else}
-    <Filled text={word(left ? 'owed.effect.left' : 'owed.effect.settled')} amount={format(left)} />
+    <Filled text={t(left ? 'owed.effect.left' : 'owed.effect.settled')} amount={format(left)} />
   {/if}
 </p>

@@ -7,7 +7,7 @@
   import { signedIn } from '$admin/kit/money/format';
   import { placesIn } from '$admin/shared/desk/places';
   import { type Bands, groupBy, namesOf, placesOf } from '$admin/shared/orders/ticket-groups';
-  import { word } from 'texts:admin-orders';
+  import { t } from 'texts:admin-orders';
 
   let { order, id, bands }: { order: Schemas['Order']; id: string; bands: Bands } = $props();
   const exchange = $derived(order.exchanges?.find((one) => one.id === id));
@@ -31,7 +31,7 @@
   <br /><Exact text={describe(exchange.tickets)} />
   <br />→ <Exact text={describe(exchange.new_tickets)} />
   <br /><Filled
-    text={word(fee.amount ? 'order.exchange.with_fee' : 'order.exchange.difference')}
+    text={t(fee.amount ? 'order.exchange.with_fee' : 'order.exchange.difference')}
     amount={signedIn(difference.currency)(difference.amount)}
     fee={money(fee)}
   />

@@ -4,7 +4,7 @@
   import { sayIf } from '$lib/i18n/words.svelte';
   import 'texts:admin-invoices';
   import { may } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-orders';
+  import { t } from 'texts:admin-orders';
 
   let { missing, onissue }: { missing: string[]; onissue: () => void } = $props();
   const details = $derived(missing.flatMap((detail) => sayIf(`invoices.missing.${detail}`) ?? []));
@@ -12,10 +12,10 @@
 
 <div class="note warn row" data-invoice-missing>
   <span>
-    <strong>{word('billing.missing')}</strong>
-    {#if details.length}{word('billing.missing.details', { details: list(details) })}{/if}
+    <strong>{t('billing.missing')}</strong>
+    {#if details.length}{t('billing.missing.details', { details: list(details) })}{/if}
   </span>
   {#if may('sell')}<button class="button main push" type="button" onclick={onissue}>
-      {word('billing.issue')}
+      {t('billing.issue')}
     </button>{/if}
 </div>

@@ -9,7 +9,7 @@
   import { openAmounts } from './balance';
   import OrderPaymentBreakdown from './OrderPaymentBreakdown.svelte';
   import { type Bands, currentTickets, groupBy, lineOf, namesOf } from '$admin/shared/orders/ticket-groups';
-  import { word } from 'texts:admin-orders';
+  import { t } from 'texts:admin-orders';
 
   let { order, bands }: { order: Schemas['Order']; bands: Bands } = $props();
   const hasExchanges = $derived(!!order.exchanges?.length);
@@ -27,7 +27,7 @@
   const bought = $derived(
     priced.map((line) => {
       const { band, type } = namesOf(bands, line);
-      return { ...line, area: '', label: [band, type].filter(Boolean).join(', ') || word('order.ticket') };
+      return { ...line, area: '', label: [band, type].filter(Boolean).join(', ') || t('order.ticket') };
     }),
   );
   const lines = $derived(
@@ -39,11 +39,11 @@
 </script>
 
 <section class="slip">
-  <h2>{word('order.balance')}</h2>
+  <h2>{t('order.balance')}</h2>
   {#each openAmounts(order) as { kind, amount } (kind)}
     <p data-balance={kind}>
       <strong class="num" class:open={amount.amount}><Exact text={money(amount)} /></strong>
-      {word(`order.balance.${kind}`)}
+      {t(`order.balance.${kind}`)}
     </p>
   {/each}
   {#if order.items.length || order.gift || order.lines?.length}<Receipt

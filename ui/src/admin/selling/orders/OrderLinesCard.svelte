@@ -3,14 +3,11 @@
   import type { Schemas } from '$lib/api/client';
   import OrderLineList from '$domain/order-lines/OrderLineList.svelte';
   import { headingOf } from '$domain/order-lines/line-title';
-  import { tell } from 'texts:lines';
   import { refundableLines } from '$admin/selling/order-lines/refundable-lines';
   import OrderLineRefundDialog from '$admin/selling/order-lines/OrderLineRefundDialog.svelte';
-  import { word as linesWord } from 'texts:admin-lines';
   import { may } from '$admin/shared/session/session.svelte';
-  import { tell as staffWord } from 'texts:admin';
   import WithdrawalRecordButton from './WithdrawalRecordButton.svelte';
-  import { word } from 'texts:admin-orders';
+  import { t } from 'texts:admin+admin-lines+admin-orders+lines';
 
   type Props = {
     order: Schemas['Order'];
@@ -23,7 +20,7 @@
 
   function refunded(isDonated: boolean): void {
     isRefunding = false;
-    onrefunded(isDonated ? word('owed.donate.done') : staffWord('refund.done'));
+    onrefunded(isDonated ? t('owed.donate.done') : t('refund.done'));
   }
 </script>
 
@@ -32,18 +29,25 @@
     <h2>{headingOf(order)}</h2>
     {#if may('sell') && refundableLines(order).length}
       <button class="button push" type="button" onclick={() => (isRefunding = true)}>
-        {linesWord('give_back.open')}
+        {t('give_back.open')}
       </button>
     {/if}
   </div>
   <OrderLineList {order} {performanceOf} linkTo={(addition) => `/admin/order/${addition.order}`} />
   {#if may('sell') && order.lines?.some(({ membership }) => membership)}
-    {#await import('$admin/subscriptions/memberships/OrderMembershipList.svelte') then { default: Memberships }}<Memberships {order} />{/await}
+    {#await import('$admin/subscriptions/memberships/OrderMembershipList.svelte') then { default: Memberships }}<Memberships
+        {order}
+      />{/await}
   {/if}
-  {#if order.adds_to}<p><a href="/admin/order/{order.adds_to}">{tell('lines.tickets')}</a></p>{/if}
-  {#if may('sell')}<WithdrawalRecordButton {order} ondone={() => onrefunded(word('order.withdrawal.done'))} />{/if}
+  {#if order.adds_to}<p><a href="/admin/order/{order.adds_to}">{t('lines.tickets')}</a></p>{/if}
+  {#if may('sell')}<WithdrawalRecordButton {order} ondone={() => onrefunded(t('order.withdrawal.done'))} />{/if}
 </section>
-{#if isRefunding}<OrderLineRefundDialog {order} {performanceOf} ondone={refunded} onno={() => (isRefunding = false)} />{/if}
+{#if isRefunding}<OrderLineRefundDialog
+    {order}
+    {performanceOf}
+    ondone={refunded}
+    onno={() => (isRefunding = false)}
+  />{/if}
 
 <style>
   section {

@@ -6,7 +6,7 @@
   import { amountIn } from '$admin/kit/money/format';
   import { methodName } from '$admin/kit/money/words';
   import { chargebackOwed, needsBreakdown, waysBack } from './balance';
-  import { word } from 'texts:admin-orders';
+  import { t } from 'texts:admin-orders';
 
   let { order }: { order: Schemas['Order'] } = $props();
   const { balance, credit, credit_withheld: withheld } = $derived(order);
@@ -25,22 +25,22 @@
 {#if balance && needsBreakdown(balance)}
   <dl data-breakdown>
     {#each balance.paid as { method, amount } (method)}
-      {@render line(word('order.balance.paid', { way: methodName(method) }), amount)}
+      {@render line(t('order.balance.paid', { way: methodName(method) }), amount)}
     {/each}
     {#each waysBack(balance) as way (way)}
-      {@render line(word(`order.balance.${way}`), { ...balance[way], amount: -balance[way].amount })}
+      {@render line(t(`order.balance.${way}`), { ...balance[way], amount: -balance[way].amount })}
     {/each}
-    {#if writtenOff?.amount}{@render line(word('order.balance.written_off'), writtenOff)}{/if}
+    {#if writtenOff?.amount}{@render line(t('order.balance.written_off'), writtenOff)}{/if}
   </dl>
   {#if balance.disputed.amount || withheld?.amount || credit?.length}
     <dl>
-      {#if balance.disputed.amount}{@render line(word('order.balance.disputed'), balance.disputed)}{/if}
+      {#if balance.disputed.amount}{@render line(t('order.balance.disputed'), balance.disputed)}{/if}
       {#if withheld?.amount}{@render line(
-          word(order.gift ? 'order.balance.withheld.gift' : 'order.balance.withheld'),
+          t(order.gift ? 'order.balance.withheld.gift' : 'order.balance.withheld'),
           withheld,
         )}{/if}
       {#each credit ?? [] as { id, balance: left } (id)}
-        {@render line(word('order.balance.credit'), left, `/admin/gifts/${id}`)}
+        {@render line(t('order.balance.credit'), left, `/admin/gifts/${id}`)}
       {/each}
     </dl>
   {/if}

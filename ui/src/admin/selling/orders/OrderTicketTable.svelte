@@ -29,7 +29,7 @@
     type Ticket,
     UNGROUPED_MAX,
   } from '$admin/shared/orders/ticket-groups';
-  import { word } from 'texts:admin-orders';
+  import { t } from 'texts:admin-orders';
 
   type Props = { order: Schemas['Order']; bands: Bands; chosen: string[] };
   let { order, bands, chosen = $bindable() }: Props = $props();
@@ -64,7 +64,7 @@
         const [{ seat, label }] = tickets;
         if (!seat) return label;
         const n = byRow(tickets).length;
-        return word(n > 1 ? 'order.rows' : 'order.row', { section: seat.section, row: seat.row, n });
+        return t(n > 1 ? 'order.rows' : 'order.row', { section: seat.section, row: seat.row, n });
       })
       .join(' · ');
   }
@@ -106,33 +106,33 @@
         .band}{/if}
   </td>
   <td>
-    {group.length > 1 ? `${group.length} × ` : ''}{type || (band && word('order.type.only'))}
-    {#if free}<span class="tag">{word(group.length > 1 ? 'order.free.count' : 'order.free', { n: free })}</span>{/if}
+    {group.length > 1 ? `${group.length} × ` : ''}{type || (band && t('order.type.only'))}
+    {#if free}<span class="tag">{t(group.length > 1 ? 'order.free.count' : 'order.free', { n: free })}</span>{/if}
     {#each groupBy(benefits, (one) => one) as same (same[0])}
       <span class="tag" data-benefit>{group.length > 1 ? `${same.length} × ` : ''}{sayIf(`benefit.${same[0]}`)}</span>
     {/each}
   </td>
   <td data-admission>
-    {#if first.exchanged}<span class="tag">{word('order.exchanged')}</span>
+    {#if first.exchanged}<span class="tag">{t('order.exchanged')}</span>
     {:else if first.resale}<span class="tag" class:warn={isOnResale(first)}>
         {sayIf(`order.resale.${first.resale}`)}
       </span>
-    {:else if !valid.length}<span class="tag">{word('order.void')}</span>
+    {:else if !valid.length}<span class="tag">{t('order.void')}</span>
     {:else if group.length > 1}
-      {word('order.admitted.of', {
+      {t('order.admitted.of', {
         admitted: valid.filter(({ inside_since, left_at }) => inside_since ?? left_at).length,
         n: valid.length,
       })}
       {#if valid.length < group.length}<span class="tag">
-          {word('order.void.count', { n: group.length - valid.length })}
+          {t('order.void.count', { n: group.length - valid.length })}
         </span>{/if}
     {:else if first.inside_since}<span class="tag ok">
-        <Filled text={word('order.admitted')} time={time(first.inside_since, itemOf(first)?.zone ?? 'UTC')} />
+        <Filled text={t('order.admitted')} time={time(first.inside_since, itemOf(first)?.zone ?? 'UTC')} />
       </span>
     {:else if first.left_at}<span class="tag">
-        <Filled text={word('order.left')} time={time(first.left_at, itemOf(first)?.zone ?? 'UTC')} />
+        <Filled text={t('order.left')} time={time(first.left_at, itemOf(first)?.zone ?? 'UTC')} />
       </span>
-    {:else}<span class="dim">{word('order.admitted.not')}</span>{/if}
+    {:else}<span class="dim">{t('order.admitted.not')}</span>{/if}
   </td>
   <td class="n"><Exact text={money({ ...order.total, amount })} /></td>
 {/snippet}
@@ -143,7 +143,7 @@
       {@render tick([ticket], describe(ticket.label, ticket))}
       <th scope="row" style:--depth={depth}>
         <Exact text={ticket.label} /> <span class="small dim number"><Exact text={ticket.number} /></span>
-        {#if ticket.holder}<div class="small dim holder">{word('order.holder', { name: ticket.holder.name })}</div>{/if}
+        {#if ticket.holder}<div class="small dim holder">{t('order.holder', { name: ticket.holder.name })}</div>{/if}
       </th>
       {@render facts([ticket])}
     </tr>
@@ -194,12 +194,12 @@
     </th>
     <td>
       {#if valid.length}<span class:dim={!admitted}>
-          {word('order.admitted.of', { admitted, n: valid.length })}
+          {t('order.admitted.of', { admitted, n: valid.length })}
         </span>{/if}
       {#if valid.length < tickets.length}<span class="tag">
-          {word('order.void.count', { n: tickets.length - valid.length })}
+          {t('order.void.count', { n: tickets.length - valid.length })}
         </span>{/if}
-      {#if valid.some(({ holder }) => holder)}<span class="tag">{word('order.passed_on')}</span>{/if}
+      {#if valid.some(({ holder }) => holder)}<span class="tag">{t('order.passed_on')}</span>{/if}
     </td>
     <td class="n"><Exact text={money({ ...order.total, amount })} /></td>
   </tr>
@@ -216,12 +216,12 @@
   <table class="list-table">
     <thead>
       <tr>
-        {@render tick(order.tickets, word('order.select_all'))}
-        <th scope="col">{word(isSeason ? 'order.evening' : 'order.seats')}</th>
-        <th scope="col"><span class:vh={isSeason && !unfolded.size}>{word('order.band')}</span></th>
-        <th scope="col"><span class:vh={isSeason && !unfolded.size}>{word('order.type')}</span></th>
-        <th scope="col">{word('order.admission')}</th>
-        <th scope="col" class="n">{word('order.price')}</th>
+        {@render tick(order.tickets, t('order.select_all'))}
+        <th scope="col">{t(isSeason ? 'order.evening' : 'order.seats')}</th>
+        <th scope="col"><span class:vh={isSeason && !unfolded.size}>{t('order.band')}</span></th>
+        <th scope="col"><span class:vh={isSeason && !unfolded.size}>{t('order.type')}</span></th>
+        <th scope="col">{t('order.admission')}</th>
+        <th scope="col" class="n">{t('order.price')}</th>
       </tr>
     </thead>
     {#if isSeason}<tbody>
@@ -245,10 +245,10 @@
   </table>
 </div>
 {#if isSeason && performances.length > EVENINGS_SHOWN}<label class="check exchanged">
-    <input type="checkbox" bind:checked={showsAllEvenings} />{word('order.evenings.all', { n: performances.length })}
+    <input type="checkbox" bind:checked={showsAllEvenings} />{t('order.evenings.all', { n: performances.length })}
   </label>{/if}
 {#if exchanged.length}<label class="check exchanged">
-    <input type="checkbox" bind:checked={showsExchanged} />{word('order.exchanged.show', { n: exchanged.length })}
+    <input type="checkbox" bind:checked={showsExchanged} />{t('order.exchanged.show', { n: exchanged.length })}
   </label>{/if}
 
 <style>

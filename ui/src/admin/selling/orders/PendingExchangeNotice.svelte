@@ -5,7 +5,7 @@
   import Filled from '$lib/components/Filled.svelte';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { may } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-orders';
+  import { t } from 'texts:admin-orders';
 
   let { order, onchange }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void } = $props();
   let isAsking = $state(false);
@@ -20,19 +20,19 @@
 {#if order.exchange_payment?.state === 'pending'}
   {@const { id, payment } = order.exchange_payment}
   <div class="note warn row">
-    <span><Filled text={word('order.exchange.pending')} amount={money(payment.amount)} /></span>
+    <span><Filled text={t('order.exchange.pending')} amount={money(payment.amount)} /></span>
     {#if may('sell')}<button class="button push" type="button" onclick={() => (isAsking = true)}>
-        {word('order.exchange.stop')}…
+        {t('order.exchange.stop')}…
       </button>{/if}
   </div>
   {#if isAsking}
     <ActionDialog
-      title={word('order.exchange.stop')}
-      does={word('order.exchange.stop')}
+      title={t('order.exchange.stop')}
+      does={t('order.exchange.stop')}
       run={(headers) => stop(id, headers)}
       onno={() => (isAsking = false)}
     >
-      <p>{word('order.exchange.stop.more')}</p>
+      <p>{t('order.exchange.stop.more')}</p>
     </ActionDialog>
   {/if}
 {/if}

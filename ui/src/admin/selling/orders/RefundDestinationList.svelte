@@ -3,7 +3,7 @@
   import type { Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
-  import { word } from 'texts:admin-orders';
+  import { t } from 'texts:admin-orders';
 
   type Props = {
     returned: Schemas['ExchangeReturn'] | null | undefined;
@@ -17,7 +17,7 @@
 
 {#each WAYS.filter((way) => way !== 'deducted' || !hidesDeducted) as way (way)}
   {#if returned?.[way].amount}
-    {@const text = word(way === 'to_card' && isDisputed ? 'owed.goes.to_card.disputed' : `owed.goes.${way}`)}
+    {@const text = t(way === 'to_card' && isDisputed ? 'owed.goes.to_card.disputed' : `owed.goes.${way}`)}
     <p data-returned={way}><Filled {text} amount={isStale ? '–' : money(returned[way])} /></p>
   {/if}
 {/each}

@@ -6,7 +6,7 @@
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import Field from '$admin/kit/Field.svelte';
   import type { Ticket } from '$admin/shared/orders/ticket-groups';
-  import { word } from 'texts:admin-orders';
+  import { t } from 'texts:admin-orders';
 
   type Props = { ticket: Ticket; label: string; onchange: (order: Schemas['Order']) => void; onclose: () => void };
   let { ticket, label, onchange, onclose }: Props = $props();
@@ -27,23 +27,23 @@
 {#if link}
   <dialog class="sheet" aria-labelledby="transferred" {onclose} {@attach (sheet) => sheet.showModal()}>
     <form class="stack" method="dialog">
-      <h2 id="transferred">{word('order.transfer.done', { name })}</h2>
-      <p>{email ? word('order.transfer.mailed', { email }) : word('order.transfer.unmailed')}</p>
+      <h2 id="transferred">{t('order.transfer.done', { name })}</h2>
+      <p>{email ? t('order.transfer.mailed', { email }) : t('order.transfer.unmailed')}</p>
       <label class="field">
-        <span>{word('order.transfer.link')}</span>
+        <span>{t('order.transfer.link')}</span>
         <input readonly value={link} onfocus={(event) => event.currentTarget.select()} />
-        <span class="hint">{word('order.transfer.link.hint')}</span>
+        <span class="hint">{t('order.transfer.link.hint')}</span>
       </label>
       <p class="row">
-        <button class="button main">{word('order.transfer.close')}</button>
-        <Copy text={link} label={word('order.transfer.copy')} />
+        <button class="button main">{t('order.transfer.close')}</button>
+        <Copy text={link} label={t('order.transfer.copy')} />
       </p>
     </form>
   </dialog>
 {:else}
   <ActionDialog
-    title={word('order.transfer.sure')}
-    does={word('order.transfer')}
+    title={t('order.transfer.sure')}
+    does={t('order.transfer')}
     ready={!!name.trim()}
     request={body}
     run={transfer}
@@ -52,16 +52,16 @@
     <p>
       <strong><Exact text={label} /></strong>
       {#if ticket.holder}
-        <br />{word('order.holder', { name: ticket.holder.name })}
+        <br />{t('order.holder', { name: ticket.holder.name })}
         {#if ticket.holder.email}(<Exact text={ticket.holder.email} />){/if}
       {/if}
     </p>
-    <p>{word('order.transfer.effect')}</p>
-    <Field label={word('order.transfer.name')} required maxlength={200} bind:value={name} />
+    <p>{t('order.transfer.effect')}</p>
+    <Field label={t('order.transfer.name')} required maxlength={200} bind:value={name} />
     <Field
-      label={word('order.transfer.email')}
+      label={t('order.transfer.email')}
       optional
-      hint={word('order.transfer.email.hint')}
+      hint={t('order.transfer.email.hint')}
       type="email"
       maxlength={200}
       bind:value={email}

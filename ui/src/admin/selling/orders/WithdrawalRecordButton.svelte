@@ -8,7 +8,7 @@
   import { Work } from '$lib/components/work.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { word } from 'texts:admin-orders';
+  import { t } from 'texts:admin-orders';
 
   type Props = { order: Schemas['Order']; ondone: (order: Schemas['Order']) => void };
   let { order, ondone }: Props = $props();
@@ -26,23 +26,23 @@
 
 {#if work.problem}<Refusal problem={work.problem} />{/if}
 {#if withdrawal?.refund}
-  {#if withdrawal.ends_at}<p>{word('order.withdrawal.until', { day: lastDay(withdrawal.ends_at) })}</p>{/if}
-  <p><button class="button" type="button" onclick={() => (isAsking = true)}>{word('order.withdrawal')}</button></p>
+  {#if withdrawal.ends_at}<p>{t('order.withdrawal.until', { day: lastDay(withdrawal.ends_at) })}</p>{/if}
+  <p><button class="button" type="button" onclick={() => (isAsking = true)}>{t('order.withdrawal')}</button></p>
   {#if isAsking}
     <Confirm
-      title={word('order.withdrawal.sure')}
-      does={word('order.withdrawal')}
+      title={t('order.withdrawal.sure')}
+      does={t('order.withdrawal')}
       busy={work.busy}
       onyes={record}
       onno={() => (isAsking = false)}
     >
       <p>
         <Filled
-          text={word(withdrawal.refund.amount ? 'order.withdrawal.effect' : 'order.gift.cancel.unpaid')}
+          text={t(withdrawal.refund.amount ? 'order.withdrawal.effect' : 'order.gift.cancel.unpaid')}
           price={money(withdrawal.refund)}
         />
       </p>
-      <p>{word('order.withdrawal.email', { email: order.buyer.email ?? '' })}</p>
+      <p>{t('order.withdrawal.email', { email: order.buyer.email ?? '' })}</p>
     </Confirm>
   {/if}
 {/if}

@@ -7,7 +7,7 @@
   import { Work } from '$lib/components/work.svelte';
   import type { Shown } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { word } from 'texts:admin-house';
+  import { t } from 'texts:admin-house';
 
   let { shown }: { shown: Shown } = $props();
   const work = new Work();
@@ -23,7 +23,7 @@
   onMount(() => void work.do(load));
 </script>
 
-<h2 class="rule">{word('guests')}</h2>
+<h2 class="rule">{t('guests')}</h2>
 {#if work.problem}<Refusal problem={work.problem} retry={() => work.do(load)} />{/if}
 {#if guests?.length}
   <ul class="plain">
@@ -31,12 +31,12 @@
       <li>
         <a href="/admin/order/{order}">{name || booking_reference}</a>
         <span class="small dim">
-          {[reason, word('guests.came', { came, n: places.length })].filter(Boolean).join(' · ')}
+          {[reason, t('guests.came', { came, n: places.length })].filter(Boolean).join(' · ')}
         </span>
       </li>
     {/each}
   </ul>
-{:else if guests}<p class="dim">{word('guests.none')}</p>{/if}
+{:else if guests}<p class="dim">{t('guests.none')}</p>{/if}
 
 <style>
   h2 {

@@ -12,11 +12,10 @@
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
-  import { tell } from 'texts:admin';
   import ShowtimeScopePicker from '$admin/catalogue/blocks/ShowtimeScopePicker.svelte';
   import { type Performance, whenOf } from '$admin/catalogue/blocks/showtime-scope';
   import { type BlockChange, releaseMinutes } from '$admin/catalogue/blocks/selection';
-  import { word } from 'texts:admin-house';
+  import { t } from 'texts:admin+admin-house';
 
   type Props = {
     current: Performance;
@@ -74,15 +73,15 @@
       .join(' · ');
 
   function skipped(effects: Effect[]): string[] {
-    if (effects.some((one) => one.too_late)) return [word('blocking.too_late')];
+    if (effects.some((one) => one.too_late)) return [t('blocking.too_late')];
     const missing = sumOf(effects.map((one) => one.missing));
     const rest = wanted - changesIn(effects) - takenIn(effects) - missing;
     return [
-      takenIn(effects) ? word('blocking.taken', { places: nameTaken(effects) }) : '',
-      missing ? word('blocking.missing', { n: missing }) : '',
+      takenIn(effects) ? t('blocking.taken', { places: nameTaken(effects) }) : '',
+      missing ? t('blocking.missing', { n: missing }) : '',
       // A missing area counts as one however many places were asked for, so the rest is then unknown.
-      rest > 0 && !missing && !change.isAboutTime ? word(`blocking.${verb}.rest`, { n: rest }) : '',
-      effects.some((one) => one.retimed) ? word(minutes === null ? 'blocking.untimed' : 'blocking.retimed') : '',
+      rest > 0 && !missing && !change.isAboutTime ? t(`blocking.${verb}.rest`, { n: rest }) : '',
+      effects.some((one) => one.retimed) ? t(minutes === null ? 'blocking.untimed' : 'blocking.retimed') : '',
     ].filter(Boolean);
   }
 
@@ -101,44 +100,40 @@
           ...(await once.send((headers) => given(client.POST('/api/v1/blocks', { headers, body })))).showtimes,
         );
       }
-      if (change.release) return ondone(tell('house.released'));
+      if (change.release) return ondone(t('house.released'));
       // Somebody may have bought a seat since the preview.
       const late = chosen.filter((one) => takenIn(at(effects, one)) > takenIn(at(expected, one)));
       const notes = late.map(
-        (one) => `${whenOf(one)}: ${word('blocking.taken', { places: nameTaken(at(effects, one)) })}.`,
+        (one) => `${whenOf(one)}: ${t('blocking.taken', { places: nameTaken(at(effects, one)) })}.`,
       );
       // The release time may have passed since then, too.
       const isTooLate = (all: Effect[], one: Performance) => at(all, one).some((effect) => effect.too_late);
       const missed = chosen.filter((one) => isTooLate(effects, one) && !isTooLate(expected, one));
-      notes.push(...missed.map((one) => `${whenOf(one)}: ${word('blocking.too_late')}.`));
+      notes.push(...missed.map((one) => `${whenOf(one)}: ${t('blocking.too_late')}.`));
       const lost = takenIn(effects) - takenIn(expected) + changesIn(missed.flatMap((one) => at(expected, one)));
-      const done = savesOnlyTime
-        ? word('blocking.time.saved')
-        : tell('house.blocked', { n: changesIn(expected) - lost });
+      const done = savesOnlyTime ? t('blocking.time.saved') : t('house.blocked', { n: changesIn(expected) - lost });
       ondone([...(missed.length < chosen.length ? [done] : []), ...notes].join(' '));
     });
 </script>
 
 <Confirm
-  title={change.release
-    ? tell('house.release.title')
-    : word(change.isAboutTime ? 'blocking.time.title' : 'blocking.title')}
+  title={change.release ? t('house.release.title') : t(change.isAboutTime ? 'blocking.time.title' : 'blocking.title')}
   does={change.release
-    ? word('blocking.release', { n: total })
+    ? t('blocking.release', { n: total })
     : savesOnlyTime
-      ? word('blocking.time.save')
-      : tell('house.block', { n: total })}
+      ? t('blocking.time.save')
+      : t('house.block', { n: total })}
   busy={work.busy}
   ready={total > 0 || isRetimed}
   onyes={apply}
   {onno}
 >
   <p>
-    {tell('house.reason')}:
-    <strong>{change.parts.map(({ reason }) => reason || tell('house.no.reason')).join(', ')}</strong>
+    {t('house.reason')}:
+    <strong>{change.parts.map(({ reason }) => reason || t('house.no.reason')).join(', ')}</strong>
   </p>
   {#if !change.release}
-    {@const [before, after] = word('blocking.hours').split('{hours}')}
+    {@const [before, after] = t('blocking.hours').split('{hours}')}
     <div>
       <label class="row">
         {before}
@@ -153,21 +148,21 @@
         />
         {after}
       </label>
-      <span class="small dim" id="release-hint">{word('blocking.hours.hint')}</span>
+      <span class="small dim" id="release-hint">{t('blocking.hours.hint')}</span>
     </div>
   {/if}
   <!-- Another venue may use the same ids for quite different seats. -->
   {#if may('manage')}<ShowtimeScopePicker {current} sameVenue onchange={(now) => (chosen = now)} />{/if}
-  {#if !chosen.length}<p class="dim">{word('scope.none')}</p>{/if}
+  {#if !chosen.length}<p class="dim">{t('scope.none')}</p>{/if}
   {#if preview}
     {@const effects = preview}
     {@const rows = chosen.map((one) => ({ one, n: changesIn(at(effects, one)), notes: skipped(at(effects, one)) }))}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="table-scroll" role="group" aria-label={word('blocking.preview')} tabindex="0">
+    <div class="table-scroll" role="group" aria-label={t('blocking.preview')} tabindex="0">
       <table class="list-table">
         <thead>
           <tr>
-            <th scope="col">{word('blocking.performance')}</th><th scope="col" class="n">{word('guests.seats')}</th>
+            <th scope="col">{t('blocking.performance')}</th><th scope="col" class="n">{t('guests.seats')}</th>
           </tr>
         </thead>
         <tbody>

@@ -4,7 +4,7 @@
   import type { House } from '$domain/seat-map/house';
   import type { LiveHouse } from '$admin/shared/showtimes/live-house.svelte';
   import { type Point, seatsAt, seatsBetween, wholeRows } from '$admin/catalogue/blocks/selection';
-  import { word } from 'texts:admin-house';
+  import { t } from 'texts:admin-house';
 
   type Props = { house: House; live: LiveHouse; onselect: (seats: number[]) => void; children: Snippet };
   let { house, live, onselect, children }: Props = $props();
@@ -48,21 +48,21 @@
 </script>
 
 <div class="row tools">
-  <div class="either" role="group" aria-label={word('selecting')}>
+  <div class="either" role="group" aria-label={t('selecting')}>
     {#each TOOLS as one (one)}
-      <button type="button" aria-pressed={tool === one} onclick={() => (tool = one)}>{word(`selecting.${one}`)}</button>
+      <button type="button" aria-pressed={tool === one} onclick={() => (tool = one)}>{t(`selecting.${one}`)}</button>
     {/each}
   </div>
   {#if tool === 'rows'}
-    <select class="input" aria-label={word('selecting.row')} bind:value={row}>
+    <select class="input" aria-label={t('selecting.row')} bind:value={row}>
       {#each house.sections.flatMap(({ rows }) => rows) as one (one)}
         <option value={one.seats}>
-          {word('selecting.row.name', { section: house.sections[one.section]?.name ?? '', row: one.label })}
+          {t('selecting.row.name', { section: house.sections[one.section]?.name ?? '', row: one.label })}
         </option>
       {/each}
     </select>
-    <button class="button" type="button" onclick={() => row && onselect(row)}>{word('selecting.row.do')}</button>
-  {:else}<span class="small dim">{word(`selecting.${tool}.hint`)}</span>{/if}
+    <button class="button" type="button" onclick={() => row && onselect(row)}>{t('selecting.row.do')}</button>
+  {:else}<span class="small dim">{t(`selecting.${tool}.hint`)}</span>{/if}
 </div>
 <div
   class="surface"

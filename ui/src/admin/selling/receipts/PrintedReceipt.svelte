@@ -7,7 +7,7 @@
   import { methodName } from '$admin/kit/money/words';
   import { dateTime } from '$admin/kit/time/days';
   import { receiptKind } from './receipt-title';
-  import { word } from 'texts:admin-receipts';
+  import { t } from 'texts:admin-receipts';
 
   let { receipt, paper }: { receipt: Schemas['DeskReceipt']; paper: string } = $props();
   const amount = $derived(amountIn(receipt.currency));
@@ -26,9 +26,9 @@
   <header>
     <strong>{receipt.seller.name}</strong>
     {#if receipt.seller.address}<div class="address">{receipt.seller.address}</div>{/if}
-    {#if receipt.seller.tax_id}<div>{word('receipts.tax_id')}: {receipt.seller.tax_id}</div>{/if}
+    {#if receipt.seller.tax_id}<div>{t('receipts.tax_id')}: {receipt.seller.tax_id}</div>{/if}
     <div class="title">
-      {word(kind === 'exchange' ? 'receipts.title.exchange' : receipt.total < 0 ? refundTitle : 'receipts.title')}
+      {t(kind === 'exchange' ? 'receipts.title.exchange' : receipt.total < 0 ? refundTitle : 'receipts.title')}
     </div>
     <div>{dateTime(receipt.at)}</div>
   </header>
@@ -36,15 +36,15 @@
     {#each receipt.lines as line, n (n)}
       {@const isExtra = line.extra}
       {@const isMembership = isExtra && !line.title}
-      {@const item = isMembership ? word('receipts.membership', { name: line.kind }) : line.kind}
-      {@const name = line.fee ? word('receipts.fees') : isExtra ? item : line.title}
+      {@const item = isMembership ? t('receipts.membership', { name: line.kind }) : line.kind}
+      {@const name = line.fee ? t('receipts.fees') : isExtra ? item : line.title}
       <div>
         {@render row(`${Math.abs(line.quantity)} × ${name}`, amount(line.gross))}
         <div class="detail">
           {[
             line.fee || isMembership ? '' : dateTime(line.starts_at, line.zone),
             isExtra ? line.title : line.kind,
-            word('receipts.vat', { rate: taxRate(line.rate) }),
+            t('receipts.vat', { rate: taxRate(line.rate) }),
           ]
             .filter(Boolean)
             .join(' · ')}
@@ -52,7 +52,7 @@
       </div>
     {/each}
     {#if !receipt.lines.length && !receipt.other_lines?.length}
-      {@render row(word(isGift ? 'receipts.gift' : `receipts.kind.${kind}`), amount(receipt.total))}
+      {@render row(t(isGift ? 'receipts.gift' : `receipts.kind.${kind}`), amount(receipt.total))}
     {/if}
     {#each includedReductions(receipt) as reduction, n (n)}
       <div class="detail">{@render row(reduction.name, reduction.amount)}</div>
@@ -62,22 +62,22 @@
     {/each}
   </section>
   <section>
-    <strong>{@render row(word('receipts.total'), amount(receipt.total))}</strong>
-    {#if receipt.rounding}{@render row(word('receipts.rounding'), amount(receipt.rounding))}{/if}
+    <strong>{@render row(t('receipts.total'), amount(receipt.total))}</strong>
+    {#if receipt.rounding}{@render row(t('receipts.rounding'), amount(receipt.rounding))}{/if}
     {#each receipt.tenders as tender, n (n)}
       {@const isDeducted = tender.method === 'invoice' && tender.amount < 0}
-      {@const name = isDeducted ? word('receipts.deducted') : `${methodName(tender.method)} ${tender.reference}`}
+      {@const name = isDeducted ? t('receipts.deducted') : `${methodName(tender.method)} ${tender.reference}`}
       {@render row(name, amount(tender.amount))}
     {/each}
-    {#if isOnInvoice}<div>{word('receipts.on_invoice')}</div>{/if}
+    {#if isOnInvoice}<div>{t('receipts.on_invoice')}</div>{/if}
   </section>
   {#if receipt.taxes.length}
     <section>
       <table>
         <thead>
           <tr>
-            <th>{word('receipts.rate')}</th><th>{word('receipts.net')}</th><th>{word('receipts.tax')}</th><th>
-              {word('receipts.gross')}
+            <th>{t('receipts.rate')}</th><th>{t('receipts.net')}</th><th>{t('receipts.tax')}</th><th>
+              {t('receipts.gross')}
             </th>
           </tr>
         </thead>
@@ -92,16 +92,16 @@
     </section>
   {/if}
   <section class="detail">
-    {@render row(word('receipts.number'), receipt.number)}
-    {#if receipt.booking_reference}{@render row(word('receipts.order'), receipt.booking_reference)}{/if}
-    {#if receipt.desk}{@render row(word('receipts.till'), receipt.desk)}{/if}
-    {#if receipt.clerk}{@render row(word('receipts.clerk'), receipt.clerk)}{/if}
-    {#if receipt.tenders.some((tender) => tender.method === 'register')}<div>{word('receipts.register')}</div>{/if}
+    {@render row(t('receipts.number'), receipt.number)}
+    {#if receipt.booking_reference}{@render row(t('receipts.order'), receipt.booking_reference)}{/if}
+    {#if receipt.desk}{@render row(t('receipts.till'), receipt.desk)}{/if}
+    {#if receipt.clerk}{@render row(t('receipts.clerk'), receipt.clerk)}{/if}
+    {#if receipt.tenders.some((tender) => tender.method === 'register')}<div>{t('receipts.register')}</div>{/if}
   </section>
   {#if cashPaidOut}
     <section>
-      <div>{word('receipts.received', { amount: amount(-cashPaidOut.amount) })}</div>
-      <div class="signature detail">{word('receipts.signature')}</div>
+      <div>{t('receipts.received', { amount: amount(-cashPaidOut.amount) })}</div>
+      <div class="signature detail">{t('receipts.signature')}</div>
     </section>
   {/if}
 </article>

@@ -8,7 +8,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { receiptKind } from './receipt-title';
   import { loadReceipts, printReceipt, type Receipt, type ReceiptSource } from './print-receipts';
-  import { word } from 'texts:admin-receipts';
+  import { t } from 'texts:admin-receipts';
 
   let { source }: { source: ReceiptSource } = $props();
   const work = new Work();
@@ -20,17 +20,17 @@
 
 {#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
 {#if receipts.length}
-  {#if 'order' in source}<h2 class="rule">{word('receipts')}</h2>{:else}<h3>{word('receipts')}</h3>{/if}
+  {#if 'order' in source}<h2 class="rule">{t('receipts')}</h2>{:else}<h3>{t('receipts')}</h3>{/if}
   <ul class="plain" data-receipts>
     {#each receipts as receipt (receipt.number)}
       <li>
         <span>
-          {word(`receipts.kind.${receiptKind(receipt)}`)}, <Exact
+          {t(`receipts.kind.${receiptKind(receipt)}`)}, <Exact
             text={amountIn(receipt.currency)(receipt.total + receipt.rounding)}
           /><br />
           <span class="dim small">{dateTime(receipt.at)}</span>
         </span>
-        <button class="button" type="button" onclick={() => printReceipt(receipt)}>{word('receipts.print')}</button>
+        <button class="button" type="button" onclick={() => printReceipt(receipt)}>{t('receipts.print')}</button>
       </li>
     {/each}
   </ul>

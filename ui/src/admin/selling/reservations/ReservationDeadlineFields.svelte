@@ -3,7 +3,7 @@
   import { now } from '$lib/api/now.svelte';
   import { dayShort, list, time } from '$lib/i18n/format';
   import { type Dated, type Deadline, endOf, isAhead } from './deadline';
-  import { word } from 'texts:admin-reservations';
+  import { t } from 'texts:admin-reservations';
 
   /** A fixed time is in `zone`. */
   let { deadline = $bindable(), dates, zone }: { deadline: Deadline; dates: Dated[]; zone: string } = $props();
@@ -18,24 +18,24 @@
 
 <div class="fields">
   <label class="field">
-    <span>{word('reserve.keep')}</span>
+    <span>{t('reserve.keep')}</span>
     <select bind:value={deadline.by}>
-      <option value="start">{word('reserve.keep.start')}</option>
-      <option value="date">{word('reserve.keep.date')}</option>
+      <option value="start">{t('reserve.keep.start')}</option>
+      <option value="date">{t('reserve.keep.date')}</option>
     </select>
   </label>
   {#if deadline.by === 'start'}
     <label class="field">
-      <span>{word('reserve.minutes')}</span>
+      <span>{t('reserve.minutes')}</span>
       <input type="number" required min="0" step="1" bind:value={deadline.minutes} />
     </label>
   {:else}
     <label class="field">
-      <span>{word('reserve.date')}</span>
+      <span>{t('reserve.date')}</span>
       <input type="datetime-local" required bind:value={deadline.wall} />
     </label>
   {/if}
 </div>
 <p class={isValid ? 'dim' : 'bad'} role="status">
-  {isValid ? word('reserve.ends', { when: list([...new Set(ends)]) }) : word('reserve.past')}
+  {isValid ? t('reserve.ends', { when: list([...new Set(ends)]) }) : t('reserve.past')}
 </p>

@@ -9,13 +9,12 @@
   import Confirm from '$admin/kit/Confirm.svelte';
   import { placesIn, ticketsIn } from '$admin/shared/desk/places';
   import ExchangeSeatPicker from '$admin/selling/exchanges/ExchangeSeatPicker.svelte';
-  import { word as exchangeWord } from 'texts:admin-exchange';
   import { Paged } from '$admin/kit/paged.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { momentOf } from '$admin/kit/time/wall';
   import ReservationDeadlineFields from './ReservationDeadlineFields.svelte';
   import { Move } from './move.svelte';
-  import { word } from 'texts:admin-reservations';
+  import { t } from 'texts:admin-exchange+admin-reservations';
 
   type Reservation = Schemas['Reservation'];
   type Props = { reservation: Reservation; ondone: (moved: Reservation) => void; onno: () => void };
@@ -54,8 +53,8 @@
 </script>
 
 <Confirm
-  title={word('reserve.move.title', { name })}
-  does={word('reserve.move.do')}
+  title={t('reserve.move.title', { name })}
+  does={t('reserve.move.do')}
   busy={move.isBusy}
   ready={move.isReady}
   onyes={confirm}
@@ -66,29 +65,33 @@
       <p><strong>{title}</strong>, <Exact text={when(starts_at, zone)} /><br /><Exact text={placesIn([old])} /></p>
       {#if list.next || day}
         <label class="field">
-          <span>{exchangeWord('swap.from')}</span><input type="date" bind:value={day} onchange={search} />
+          <span>{t('swap.from')}</span><input type="date" bind:value={day} onchange={search} />
         </label>
       {/if}
       <label class="field">
-        <span>{exchangeWord('swap.performance')}</span>
+        <span>{t('swap.performance')}</span>
         <select bind:value={() => chosen, choose}>
-          <option value="">{word('reserve.move.choose')}</option>
+          <option value="">{t('reserve.move.choose')}</option>
           {#each dates ?? [] as date (date.id)}
             <option value={date.id} translate="no">{when(date.starts_at, date.zone ?? 'UTC')}</option>
           {/each}
         </select>
       </label>
       {#if list.next}<button class="button" type="button" onclick={() => list.more()}>
-          {exchangeWord('swap.more')}
+          {t('swap.more')}
         </button>{/if}
       {#if list.problem}<Refusal problem={list.problem} retry={search} />
-      {:else if dates?.length === 0}<p class="dim">{exchangeWord('swap.none')}</p>{/if}
-      {#if move.date}<ReservationDeadlineFields bind:deadline={move.deadline} dates={[move.date]} zone={move.date.zone} />{/if}
+      {:else if dates?.length === 0}<p class="dim">{t('swap.none')}</p>{/if}
+      {#if move.date}<ReservationDeadlineFields
+          bind:deadline={move.deadline}
+          dates={[move.date]}
+          zone={move.date.zone}
+        />{/if}
       <table class="receipt" aria-live="polite">
         <tbody>
-          <tr><th scope="row">{word('reserve.move.old')}</th><td><Exact text={money(old.total)} /></td></tr>
+          <tr><th scope="row">{t('reserve.move.old')}</th><td><Exact text={money(old.total)} /></td></tr>
           <tr class="all">
-            <th scope="row">{word('reserve.move.new')}</th>
+            <th scope="row">{t('reserve.move.new')}</th>
             <td><Exact text={move.preview ? money(move.preview.receipt.total) : '–'} /></td>
           </tr>
           {#each includedReductions(move.preview?.receipt ?? {}) as line, n (n)}
@@ -99,11 +102,11 @@
     </div>
     <div class="stack seats">
       {#if move.target}{#key move.target}<ExchangeSeatPicker bind:target={move.target} oldTypes={move.oldTypes} />{/key}
-      {:else}<p class="dim">{exchangeWord('swap.seats.hint')}</p>{/if}
+      {:else}<p class="dim">{t('swap.seats.hint')}</p>{/if}
     </div>
   </div>
   {#if hold && ticketsIn(hold) !== ticketsIn(old)}
-    <p class="note warn" role="status">{exchangeWord('swap.count', { n: ticketsIn(hold), old: ticketsIn(old) })}</p>
+    <p class="note warn" role="status">{t('swap.count', { n: ticketsIn(hold), old: ticketsIn(old) })}</p>
   {/if}
   {#if move.problem}<Refusal
       problem={move.problem}

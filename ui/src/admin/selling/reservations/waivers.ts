@@ -1,7 +1,6 @@
 // The free places and waived fees that reservations were given.
 import type { Schemas } from '$lib/api/client';
-import { say } from '$lib/i18n/words.svelte';
-import { word } from 'texts:admin-reservations';
+import { t } from 'texts:admin-reservations';
 
 export const termsText = ({ free_places: n, fees, reason }: Partial<Schemas['Waiver']>): string =>
-  [n && word('reserve.free', { n }), fees && say('reduction.no_fees'), reason].filter(Boolean).join(' · ');
+  [n && t('reserve.free', { n }), fees && t('reduction.no_fees'), reason].filter(Boolean).join(' · ');

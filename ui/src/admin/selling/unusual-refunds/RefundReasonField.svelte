@@ -1,9 +1,7 @@
 <!-- The field for the reason of a refund or a payout. If that is unusual, it says why and has to be filled in. -->
 <script lang="ts">
-  import { say } from '$lib/i18n/words.svelte';
-  import { tell } from 'texts:admin';
   import type { Justification } from './justification.svelte';
-  import { word } from 'texts:admin-unusual';
+  import { t } from 'texts:admin+admin-unusual';
 
   type Props = {
     justification: Justification;
@@ -25,14 +23,14 @@
 
 {#if isUnusual}
   <div id="{id}-why" role="status" data-unusual>
-    <p><strong>{word('unusual.needs')}</strong> {unusual.map((why) => word(`unusual.why.${why}`)).join(' ')}</p>
+    <p><strong>{t('unusual.needs')}</strong> {unusual.map((why) => t(`unusual.why.${why}`)).join(' ')}</p>
   </div>
 {/if}
 {#if isUnusual || isOffered}
   <div class="field">
     <label for={id}>
-      {tell('refund.reason')}
-      {#if !isUnusual}<span class="dim">{say('optional')}</span>{/if}
+      {t('refund.reason')}
+      {#if !isUnusual}<span class="dim">{t('optional')}</span>{/if}
     </label>
     <input
       {id}
@@ -44,7 +42,7 @@
       bind:value={() => justification.reason, justification.give}
     />
     {#if isUnusual}<span class="hint" id="{id}-hint">
-        {word(isPayout ? 'unusual.seen.payout' : 'unusual.seen')}
+        {t(isPayout ? 'unusual.seen.payout' : 'unusual.seen')}
       </span>{/if}
   </div>
 {/if}

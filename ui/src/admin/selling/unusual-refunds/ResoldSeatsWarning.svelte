@@ -3,11 +3,11 @@
   import type { Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
-  import { word } from 'texts:admin-unusual';
+  import { t } from 'texts:admin-unusual';
 
   let { preview }: { preview: Schemas['RefundPreview'] | undefined } = $props();
 </script>
 
 {#if preview?.repaid_to_sellers}
-  <p role="status"><Filled text={word('unusual.resold')} amount={money(preview.repaid_to_sellers)} /></p>
+  <p role="status"><Filled text={t('unusual.resold')} amount={money(preview.repaid_to_sellers)} /></p>
 {/if}

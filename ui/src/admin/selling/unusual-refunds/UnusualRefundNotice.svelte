@@ -4,7 +4,7 @@
   import { houseZone, today } from '$admin/kit/time/days';
   import { repeat } from '$admin/kit/repeat.svelte';
   import { addDays } from '$admin/kit/time/wall';
-  import { word } from 'texts:admin-unusual';
+  import { t } from 'texts:admin-unusual';
 
   const REFRESH_MS = 300_000;
   let found: { count: number; href: string } | undefined = $state.raw();
@@ -18,7 +18,7 @@
   });
 </script>
 
-{#if found?.count}<p class="small dim"><a href={found.href}>{word('unusual.today', { n: found.count })}</a></p>{/if}
+{#if found?.count}<p class="small dim"><a href={found.href}>{t('unusual.today', { n: found.count })}</a></p>{/if}
 
 <style>
   p {

@@ -8,9 +8,8 @@
   import { calendarDay } from '$admin/kit/money/format';
   import { dateTime, today } from '$admin/kit/time/days';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { tell } from 'texts:admin';
   import { type Days, listedDays } from './report-period';
-  import { word } from 'texts:admin-unusual';
+  import { t } from 'texts:admin+admin-unusual';
 
   /** Created again for each report. */
   let { period, zone }: { period: Days; zone: string } = $props();
@@ -34,9 +33,9 @@
 
 <section class="card no-print" id="unusual-refunds" aria-labelledby="unusual-title" bind:this={card}>
   <header>
-    <h2 id="unusual-title">{word('unusual.title')}</h2>
+    <h2 id="unusual-title">{t('unusual.title')}</h2>
     <span class="small dim push">
-      {word('unusual.period', { from: calendarDay(days.from), until: calendarDay(days.until) })}
+      {t('unusual.period', { from: calendarDay(days.from), until: calendarDay(days.until) })}
     </span>
   </header>
   {#if work.problem}
@@ -46,11 +45,11 @@
       <table class="list-table cards stacked">
         <thead>
           <tr>
-            <th scope="col">{tell('order')}</th>
-            <th scope="col">{word('unusual.when')}</th>
-            <th scope="col">{word('unusual.what')}</th>
-            <th scope="col">{tell('refund.reason')}</th>
-            <th scope="col" class="n">{word('unusual.amount')}</th>
+            <th scope="col">{t('order')}</th>
+            <th scope="col">{t('unusual.when')}</th>
+            <th scope="col">{t('unusual.what')}</th>
+            <th scope="col">{t('refund.reason')}</th>
+            <th scope="col" class="n">{t('unusual.amount')}</th>
           </tr>
         </thead>
         <tbody>
@@ -61,8 +60,8 @@
                 {item.buyer}
               </th>
               <td class="whole"><Exact text={dateTime(item.at, zone)} />{item.by_name ? `, ${item.by_name}` : ''}</td>
-              <td class="whole">{item.unusual.map((why) => word(`unusual.short.${why}`)).join(', ')}</td>
-              <td class="whole reason" class:dim={!item.reason}>{item.reason || word('unusual.no_reason')}</td>
+              <td class="whole">{item.unusual.map((why) => t(`unusual.short.${why}`)).join(', ')}</td>
+              <td class="whole reason" class:dim={!item.reason}>{item.reason || t('unusual.no_reason')}</td>
               <td class="n"><Exact text={money(item.amount)} /></td>
             </tr>
           {/each}
@@ -72,14 +71,14 @@
     {#if list.count > AT_FIRST && !showsAll}
       <footer>
         <button class="button quiet" type="button" onclick={() => (showsAll = true)}>
-          {word('unusual.more', { n: list.items.length })}
+          {t('unusual.more', { n: list.items.length })}
         </button>
       </footer>
     {:else if list.count > list.items.length}
-      <footer class="small dim">{word('unusual.newest', { n: list.items.length, all: list.count })}</footer>
+      <footer class="small dim">{t('unusual.newest', { n: list.items.length, all: list.count })}</footer>
     {/if}
   {:else if list}
-    <div class="in dim">{word('unusual.none')}</div>
+    <div class="in dim">{t('unusual.none')}</div>
   {/if}
 </section>
 

@@ -3,7 +3,6 @@
   import { tick, untrack } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import WithdrawalDeclaration from '$domain/legal/WithdrawalDeclaration.svelte';
   import WithdrawalEffectText from '$domain/legal/WithdrawalEffectText.svelte';
   import Filled from '$lib/components/Filled.svelte';
@@ -13,8 +12,7 @@
   import { Paged } from '$admin/kit/paged.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import WithdrawalMatchDialog from './WithdrawalMatchDialog.svelte';
-  import { tell } from 'texts:withdraw';
-  import { word } from 'texts:admin-withdrawals';
+  import { t } from 'texts:admin-withdrawals+withdraw';
 
   type Notice = Schemas['Termination'];
   let { id }: { id: string } = $props();
@@ -55,10 +53,10 @@
   }
 </script>
 
-<Head title={word('notices')} sub={word('notices.sub')} />
-<nav class="tabs" aria-label={word('notices')}>
-  <a href="/admin/withdrawals" aria-current={isDone ? undefined : 'page'}>{word('notices.open')}</a>
-  <a href="/admin/withdrawals/done" aria-current={isDone ? 'page' : undefined}>{word('notices.done')}</a>
+<Head title={t('notices')} sub={t('notices.sub')} />
+<nav class="tabs" aria-label={t('notices')}>
+  <a href="/admin/withdrawals" aria-current={isDone ? undefined : 'page'}>{t('notices.open')}</a>
+  <a href="/admin/withdrawals/done" aria-current={isDone ? 'page' : undefined}>{t('notices.done')}</a>
 </nav>
 {#if list.problem}<Refusal problem={list.problem} retry={() => list.load()} />{/if}
 {#if work.problem}<Refusal problem={work.problem} />{/if}
@@ -71,16 +69,16 @@
           <div>
             <p>
               {#if notice.state === 'open'}
-                {word(`notices.why.${notice.obstacle ?? (notice.proved ? 'ready' : 'unconfirmed')}`)}
+                {t(`notices.why.${notice.obstacle ?? (notice.proved ? 'ready' : 'unconfirmed')}`)}
                 {#if notice.effect}<WithdrawalEffectText {notice} />{/if}
-              {:else if notice.refund_due}<Filled text={word('notices.why.due')} sum={money(notice.refund_due)} />
-              {:else}<span class="tag">{word(`notices.${notice.state}`)}</span>
+              {:else if notice.refund_due}<Filled text={t('notices.why.due')} sum={money(notice.refund_due)} />
+              {:else}<span class="tag">{t(`notices.${notice.state}`)}</span>
                 {#if notice.effect}<WithdrawalEffectText {notice} />{/if}{/if}
             </p>
             <div class="row">
               {#if notice.state === 'open' && notice.effect}
                 <button class="button main" type="button" onclick={() => work.do(() => ask(notice))}>
-                  {word('notices.carry_out')}
+                  {t('notices.carry_out')}
                 </button>
               {:else if refundable(notice)}
                 <button
@@ -89,23 +87,23 @@
                   type="button"
                   onclick={() => work.do(() => ask(notice))}
                 >
-                  {word(`notices.refund.${partOf(notice)}`)}
+                  {t(`notices.refund.${partOf(notice)}`)}
                 </button>
               {/if}
               {#if notice.state === 'open' && !notice.proved}
                 <button class="button" type="button" onclick={() => (matching = notice)}>
-                  {word('notices.match')}
+                  {t('notices.match')}
                 </button>
               {/if}
               {#if notice.state !== 'carried_out'}
                 {@const next = notice.state === 'open' ? 'closed' : 'open'}
                 <button class="button" type="button" onclick={() => work.do(() => change(notice, { state: next }))}>
-                  {word(next === 'closed' ? 'notices.close' : 'notices.undo')}
+                  {t(next === 'closed' ? 'notices.close' : 'notices.undo')}
                 </button>
               {/if}
-              {#if notice.order}<a href="/admin/order/{notice.order}">{word('notices.order')}</a>
+              {#if notice.order}<a href="/admin/order/{notice.order}">{t('notices.order')}</a>
               {:else}<a href="/admin/customers?q={encodeURIComponent(notice.reference || notice.email)}">
-                  {word('notices.customer')}
+                  {t('notices.customer')}
                 </a>{/if}
             </div>
           </div>
@@ -113,11 +111,11 @@
       {/each}
     </ul>
     {#if list.next}
-      <footer><button class="button" type="button" onclick={() => list.more()}>{say('more')}</button></footer>
+      <footer><button class="button" type="button" onclick={() => list.more()}>{t('more')}</button></footer>
     {/if}
   </div>
 {:else if list.items}
-  <div class="card empty"><p>{word(isDone ? 'notices.done.none' : 'notices.open.none')}</p></div>
+  <div class="card empty"><p>{t(isDone ? 'notices.done.none' : 'notices.open.none')}</p></div>
 {/if}
 {#if matching}
   {@const notice = matching}
@@ -129,27 +127,27 @@
 {:else if asks && sum}
   {@const notice = asks}
   <ActionDialog
-    title={word(`notices.refund.${partOf(notice)}`)}
-    does={word('notices.refund')}
+    title={t(`notices.refund.${partOf(notice)}`)}
+    does={t('notices.refund')}
     amount={money(sum)}
     run={(headers) => change(notice, { refund_set_off: partOf(notice) }, headers)}
     onno={() => (asks = undefined)}
   >
     <WithdrawalDeclaration {notice} />
-    <p><strong><Filled text={tell('withdraw.refund')} sum={money(sum)} /></strong> {tell('withdraw.refund.way')}</p>
-    <p>{word('notices.refund.sure')}</p>
+    <p><strong><Filled text={t('withdraw.refund')} sum={money(sum)} /></strong> {t('withdraw.refund.way')}</p>
+    <p>{t('notices.refund.sure')}</p>
   </ActionDialog>
 {:else if asks}
   {@const notice = asks}
   <ActionDialog
-    title={word(`notices.sure.${notice.kind}`)}
-    does={word('notices.carry_out')}
+    title={t(`notices.sure.${notice.kind}`)}
+    does={t('notices.carry_out')}
     run={(headers) => change(notice, { state: 'carried_out' }, headers)}
     onno={() => (asks = undefined)}
   >
     <WithdrawalDeclaration {notice} />
     <p><WithdrawalEffectText {notice} /></p>
-    <p>{word('notices.sure')}</p>
+    <p>{t('notices.sure')}</p>
   </ActionDialog>
 {/if}
 

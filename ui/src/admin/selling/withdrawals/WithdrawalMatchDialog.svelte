@@ -9,7 +9,7 @@
   import Field from '$admin/kit/Field.svelte';
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { word } from 'texts:admin-withdrawals';
+  import { t } from 'texts:admin-withdrawals';
 
   type Props = {
     notice: Schemas['Termination'];
@@ -27,20 +27,20 @@
 </script>
 
 <ActionDialog
-  title={word('notices.match')}
-  does={word('notices.match.do')}
+  title={t('notices.match')}
+  does={t('notices.match.do')}
   ready={!!order}
   request={order?.id}
   run={(headers) => match(order?.id, headers)}
   {onno}
 >
   <WithdrawalDeclaration {notice} />
-  <Field label={word('notices.match.reference')} verbatim maxlength={200} bind:value={reference} />
+  <Field label={t('notices.match.reference')} verbatim maxlength={200} bind:value={reference} />
   <p role="status">
     {#if order}
       {@const { booking_reference, buyer, total } = order}
       <Exact text={[booking_reference, buyer.name, buyer.email, money(total)].filter(Boolean).join(' · ')} />
-    {:else if search.current}{word('notices.match.none')}{/if}
+    {:else if search.current}{t('notices.match.none')}{/if}
   </p>
   {#if search.problem}<Refusal problem={search.problem} retry={search.reload} />{/if}
 </ActionDialog>

@@ -2,14 +2,14 @@
 <script lang="ts">
   import Filled from '$lib/components/Filled.svelte';
   import { dateOnly } from '$admin/kit/time/days';
-  import { tell } from 'texts:admin';
+  import { t } from 'texts:admin';
   import { archive } from './archive-gap.svelte';
 </script>
 
 {#if archive.gap}
   {@const { orders, from, to } = archive.gap}
   {@const dates = dateOnly(from) === dateOnly(to) ? dateOnly(from) : `${dateOnly(from)} – ${dateOnly(to)}`}
-  <p class="note small" data-archive-gap><Filled text={tell('archive.gap', { n: orders })} {dates} /></p>
+  <p class="note small" data-archive-gap><Filled text={t('archive.gap', { n: orders })} {dates} /></p>
 {/if}
 
 <style>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { language } from '$lib/i18n/words.svelte';
   import { countries } from '$admin/shared/plans/venue';
-  import { word } from 'texts:admin-invoices';
+  import { t } from 'texts:admin-invoices';
 
   let { value = $bindable(), required = false }: { value: string | null | undefined; required?: boolean } = $props();
   // Kosovo has no code in ISO 3166.
@@ -10,9 +10,9 @@
 </script>
 
 <label class="field">
-  <span>{word('invoices.country')}</span>
+  <span>{t('invoices.country')}</span>
   <select {required} bind:value={() => value ?? '', (code) => (value = code)}>
-    <option value="">{word(required ? 'invoices.country.choose' : 'invoices.country.derived')}</option>
+    <option value="">{t(required ? 'invoices.country.choose' : 'invoices.country.derived')}</option>
     {#each choices as { code, name } (code)}<option value={code}>{name}</option>{/each}
   </select>
 </label>

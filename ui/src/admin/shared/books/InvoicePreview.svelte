@@ -5,7 +5,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import { amountIn, taxRate } from '$admin/kit/money/format';
   import { may } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-invoices';
+  import { t } from 'texts:admin-invoices';
 
   let { preview }: { preview: Schemas['InvoicePreview'] } = $props();
   const DETAILS = [
@@ -33,26 +33,26 @@
 
 {#if missing.length}
   <div class="note warn" role="status" data-missing>
-    <p>{word('invoices.missing')}</p>
+    <p>{t('invoices.missing')}</p>
     <ul>
-      {#each missing as detail (detail)}<li>{word(`invoices.missing.${detail}`)}</li>{/each}
+      {#each missing as detail (detail)}<li>{t(`invoices.missing.${detail}`)}</li>{/each}
     </ul>
     {#if missing.some((detail) => detail.startsWith('seller.'))}
       {#if may('manage')}<p>
-          <a href="/admin/seller" target="_blank">{word('invoices.missing.settings')}</a>
+          <a href="/admin/seller" target="_blank">{t('invoices.missing.settings')}</a>
         </p>{/if}
     {/if}
   </div>
 {/if}
 <section class="small" data-preview>
-  <h3>{word('invoices.preview', { number: invoice.number })}</h3>
-  <p>{word('invoices.preview.from', { party: oneLine(invoice.seller) })}</p>
-  <p>{word('invoices.preview.to', { party: oneLine(invoice.buyer) })}</p>
+  <h3>{t('invoices.preview', { number: invoice.number })}</h3>
+  <p>{t('invoices.preview.from', { party: oneLine(invoice.seller) })}</p>
+  <p>{t('invoices.preview.to', { party: oneLine(invoice.buyer) })}</p>
   <table>
     <thead>
       <tr class="dim">
-        <th scope="col">{word('invoices.preview.line')}</th>
-        <th scope="col" class="amount">{word('invoices.preview.line.gross')}</th>
+        <th scope="col">{t('invoices.preview.line')}</th>
+        <th scope="col" class="amount">{t('invoices.preview.line.gross')}</th>
       </tr>
     </thead>
     <tbody>
@@ -62,16 +62,16 @@
         )}{/each}
     </tbody>
     <tbody>
-      {@render row(word('invoices.preview.net'), net)}
+      {@render row(t('invoices.preview.net'), net)}
       {#each invoice.taxes as { rate, tax } (rate)}
-        {@render row(word('invoices.preview.vat', { rate: taxRate(rate) }), tax)}
+        {@render row(t('invoices.preview.vat', { rate: taxRate(rate) }), tax)}
       {/each}
-      {#if invoice.rounding}{@render row(word('invoices.preview.rounding'), invoice.rounding)}{/if}
+      {#if invoice.rounding}{@render row(t('invoices.preview.rounding'), invoice.rounding)}{/if}
     </tbody>
-    <tfoot>{@render row(word('invoices.preview.gross'), invoice.total)}</tfoot>
+    <tfoot>{@render row(t('invoices.preview.gross'), invoice.total)}</tfoot>
   </table>
   {#if invoice.due_at && !invoice.iban}
-    <p>{word('invoices.preview.no_account', { currency: invoice.currency })}</p>
+    <p>{t('invoices.preview.no_account', { currency: invoice.currency })}</p>
   {/if}
 </section>
 

@@ -1,14 +1,14 @@
 <!-- A customer's access needs, if there are any. -->
 <script lang="ts">
   import type { Details } from './customer';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { customer }: { customer: Details } = $props();
 </script>
 
 {#if customer.access_needs}
   <div class="note warn" data-access>
-    <strong>{word('cus.field.access_needs')}:</strong> <span>{customer.access_needs}</span>
+    <strong>{t('cus.field.access_needs')}:</strong> <span>{customer.access_needs}</span>
   </div>
 {/if}
 

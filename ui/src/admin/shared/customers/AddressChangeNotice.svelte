@@ -2,7 +2,7 @@
 <script lang="ts">
   import { list } from '$lib/i18n/format';
   import { emailsExcept } from './household';
-  import { word } from 'texts:admin-links';
+  import { t } from 'texts:admin-links';
 
   let { before, now }: { before: string[]; now: string[] } = $props();
   const lost = $derived(emailsExcept(before, now));
@@ -11,8 +11,8 @@
 <div aria-live="polite" class:vh={!lost.length}>
   {#if lost.length}
     <p class="small">
-      {word('links.moved', { email: list(lost) })}
-      {#if now.length}{word('links.moved.sent')}{/if}
+      {t('links.moved', { email: list(lost) })}
+      {#if now.length}{t('links.moved.sent')}{/if}
     </p>
   {/if}
 </div>

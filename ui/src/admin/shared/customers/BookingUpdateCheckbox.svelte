@@ -4,7 +4,7 @@
   import { changesContact, countBookings } from './bookings';
   import type { Details } from './customer';
   import FollowUpCheckbox from './FollowUpCheckbox.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   type Props = { customer: string; patch: Partial<Details>; checked: boolean };
   let { customer, patch, checked = $bindable() }: Props = $props();
@@ -19,7 +19,7 @@
 </script>
 
 <FollowUpCheckbox
-  label={count ? word('cus.bookings.update', { n: count }) : undefined}
-  more={word('cus.bookings.otherwise')}
+  label={count ? t('cus.bookings.update', { n: count }) : undefined}
+  more={t('cus.bookings.otherwise')}
   bind:checked
 />

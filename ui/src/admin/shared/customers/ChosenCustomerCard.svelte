@@ -2,12 +2,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { problemOf } from '$lib/api/problem';
-  import { say } from '$lib/i18n/words.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import AccessNeedsNotice from './AccessNeedsNotice.svelte';
   import MembershipBadges from './MembershipBadges.svelte';
   import { customerName, type Profile, readCustomer } from './customer';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   let { id, onremove, children }: { id: string; onremove?: () => void; children?: Snippet<[Profile]> } = $props();
   // The customer is read again only if the id differs, not whenever the object that holds it is replaced.
@@ -19,10 +18,10 @@
   {#if onremove}<button
       class="button quiet push"
       type="button"
-      aria-label="{say('remove')}: {word('cus.customer')}"
+      aria-label="{t('remove')}: {t('cus.customer')}"
       onclick={onremove}
     >
-      {say('remove')}
+      {t('remove')}
     </button>{/if}
 {/snippet}
 

@@ -7,7 +7,7 @@
   import { contactLine, type Customer, customerName } from './customer';
   import CustomerEditDialog from './CustomerEditDialog.svelte';
   import CustomerNameField from './CustomerNameField.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   type Props = {
     title: string;
@@ -38,19 +38,22 @@
   {onno}
 >
   <div class="stack">
-    <CustomerNameField label={word('cus.search')} isSearch {except} bind:value={typed} onpick={(one) => (chosen = one)} />
+    <CustomerNameField label={t('cus.search')} isSearch {except} bind:value={typed} onpick={(one) => (chosen = one)} />
     {#if chosen}<p class="note" role="status">
         <strong>{customerName(chosen)}</strong><br />{contactLine(chosen)}
       </p>
     {:else if mayAdd}
-      <div><button class="button" type="button" onclick={() => (isAdding = true)}>{word('cus.add')}</button></div>
+      <div><button class="button" type="button" onclick={() => (isAdding = true)}>{t('cus.add')}</button></div>
     {/if}
     {@render children?.()}
     {#if hint}<p class="dim">{hint}</p>{/if}
     {#if work.problem}<Refusal problem={work.problem} />{/if}
   </div>
 </Confirm>
-{#if isAdding}<CustomerEditDialog onsaved={(saved) => ([chosen, isAdding] = [saved, false])} onno={() => (isAdding = false)} />{/if}
+{#if isAdding}<CustomerEditDialog
+    onsaved={(saved) => ([chosen, isAdding] = [saved, false])}
+    onno={() => (isAdding = false)}
+  />{/if}
 
 <style>
   /* The suggestions need room inside the dialog. */

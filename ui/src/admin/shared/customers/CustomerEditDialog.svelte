@@ -3,7 +3,6 @@
   import { untrack } from 'svelte';
   import { client, given } from '$lib/api/client';
   import { list } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import { Work } from '$lib/components/work.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
   import Field from '$admin/kit/Field.svelte';
@@ -19,7 +18,7 @@
   import FollowUpCheckbox from './FollowUpCheckbox.svelte';
   import { Sharing } from './address-sharing.svelte';
   import BookingUpdateCheckbox from './BookingUpdateCheckbox.svelte';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   /** `onstale` reads `customer` and `etag` again. */
   type Props = {
@@ -90,23 +89,23 @@
 {#snippet move(field: keyof Addresses)}
   {@const names = list(sharing.followers(field).map(customerName))}
   <FollowUpCheckbox
-    label={names && word('cus.household.move', { names })}
-    more={word('cus.household.move.more')}
+    label={names && t('cus.household.move', { names })}
+    more={t('cus.household.move.more')}
     bind:checked={sharing.moves[field]}
   />
 {/snippet}
 
 <Confirm
-  title={word(customer ? 'cus.edit' : livesWith ? 'cus.household.add' : 'cus.add')}
-  does={say('save')}
+  title={t(customer ? 'cus.edit' : livesWith ? 'cus.household.add' : 'cus.add')}
+  does={t('save')}
   busy={work.busy}
   onyes={save}
   {onno}
 >
-  {#if livesWith}<p class="dim">{word('cus.household.more')}</p>{/if}
+  {#if livesWith}<p class="dim">{t('cus.household.more')}</p>{/if}
   <div class="fields">
     <label class="field">
-      <span>{word('cus.field.name')}</span><input
+      <span>{t('cus.field.name')}</span><input
         required={!form.emails.trim()}
         maxlength="200"
         autocomplete="off"
@@ -114,35 +113,30 @@
       />
     </label>
     <label class="field">
-      <span>{word('cus.field.phone')}</span><input
-        type="tel"
-        maxlength="64"
-        autocomplete="off"
-        bind:value={form.phone}
-      />
+      <span>{t('cus.field.phone')}</span><input type="tel" maxlength="64" autocomplete="off" bind:value={form.phone} />
     </label>
   </div>
   <div class="fields short">
     {#each ['salutation', 'title', 'number'] as const as field (field)}
       <Field
-        label={word(`cus.field.${field}`)}
-        hint={field === 'salutation' ? word('cus.field.salutation.hint') : undefined}
+        label={t(`cus.field.${field}`)}
+        hint={field === 'salutation' ? t('cus.field.salutation.hint') : undefined}
         maxlength={LABEL_CHARS_MAX}
         bind:value={form[field]}
       />
     {/each}
   </div>
-  <label class="check"><input type="checkbox" bind:checked={form.institution} />{word('cus.field.institution')}</label>
+  <label class="check"><input type="checkbox" bind:checked={form.institution} />{t('cus.field.institution')}</label>
   {#each ['emails', 'tags'] as const as field (field)}
     <label class="field">
-      <span>{word(`cus.field.${field}`)}</span>
+      <span>{t(`cus.field.${field}`)}</span>
       <input autocomplete="off" autocapitalize="off" spellcheck="false" bind:value={form[field]} />
-      <span class="hint">{word(`cus.field.${field}.hint`)}</span>
+      <span class="hint">{t(`cus.field.${field}.hint`)}</span>
     </label>
     {#if field === 'emails' && !livesWith}
       <FollowUpCheckbox
-        label={sharing.owner && word('cus.household.share', { name: customerName(sharing.owner) })}
-        more={word('cus.household.share.more')}
+        label={sharing.owner && t('cus.household.share', { name: customerName(sharing.owner) })}
+        more={t('cus.household.share.more')}
         bind:checked={sharing.joinsOwner}
       />
     {/if}
@@ -155,22 +149,22 @@
   {/each}
   {#each TEXTS as [field, maxlength] (field)}
     <label class="field">
-      <span>{word(`cus.field.${field}`)}</span><textarea rows="2" {maxlength} bind:value={form[field]}></textarea>
+      <span>{t(`cus.field.${field}`)}</span><textarea rows="2" {maxlength} bind:value={form[field]}></textarea>
     </label>
     {#if field === 'postal_address'}{@render move(field)}{/if}
   {/each}
   {#if work.problem?.status === 412}
     <div class="note warn" role="alert">
-      <p>{word('cus.stale')}</p>
+      <p>{t('cus.stale')}</p>
       {#each changedFields(before, latest) as field (field)}
         {@const value = latest[field]}
-        <p><strong>{word(`cus.field.${field}`)}:</strong> {value === true ? say('yes') : value || '–'}</p>
+        <p><strong>{t(`cus.field.${field}`)}:</strong> {value === true ? t('yes') : value || '–'}</p>
       {/each}
     </div>
   {:else if work.problem?.reason === 'email-of-other-customer'}
-    <p class="note bad" role="alert">{word('cus.email_taken')}</p>
+    <p class="note bad" role="alert">{t('cus.email_taken')}</p>
   {:else if work.problem?.pointer?.startsWith('/emails/')}
-    <p class="note bad" role="alert">{say('form.email.wrong')}</p>
+    <p class="note bad" role="alert">{t('form.email.wrong')}</p>
   {:else if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>
 

@@ -7,7 +7,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import type { Caller } from './caller';
   import { type Customer, readCustomer } from './customer';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   type Props = {
     problem: Problem & { customers?: { id: string; name: string }[] };
@@ -29,19 +29,19 @@
 
 {#if caller.email === email && !caller.customer}
   <fieldset class="note warn" tabindex="-1" data-who use:focus>
-    <legend class="vh">{word('cus.who')}</legend>
+    <legend class="vh">{t('cus.who')}</legend>
     <p role="alert">
-      <strong>{word('cus.who')}</strong><br />
-      {word('cus.who.owners', { email, names: list(owners.map(({ name }) => name)) })}
+      <strong>{t('cus.who')}</strong><br />
+      {t('cus.who.owners', { email, names: list(owners.map(({ name }) => name)) })}
     </p>
     {#each owners as { id, name } (id)}
       <button class="button wide" type="button" onclick={() => work.do(async () => onpick(await readCustomer(id)))}>
-        {word('cus.who.pick', { name })}
+        {t('cus.who.pick', { name })}
       </button>
     {/each}
     {#if caller.name.trim()}
       <button class="button wide" type="button" onclick={onother}>
-        {word('cus.who.other', { name: caller.name })}
+        {t('cus.who.other', { name: caller.name })}
       </button>
     {/if}
     {#if work.problem}<Refusal problem={work.problem} />{/if}

@@ -1,12 +1,11 @@
 <!-- A field that suggests customers as staff type. Only a membership number chooses one, because a stranger may share a name. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { say } from '$lib/i18n/words.svelte';
   import { Latest } from '$admin/kit/latest';
   import { readMembershipsOf } from '$admin/shared/subscriptions/read-memberships';
   import MembershipBadges from './MembershipBadges.svelte';
   import { contactLine, type Customer, customerName, findCustomers } from './customer';
-  import { word } from 'texts:admin-customers';
+  import { t } from 'texts:admin-customers';
 
   /** With `isSearch`, only an existing customer will do, so the field says if there is none. */
   type Props = {
@@ -44,7 +43,7 @@
     const activeId = found[active]?.id;
     found = all?.filter((one) => one.id !== except) ?? [];
     active = found.findIndex((one) => one.id === activeId);
-    status = found.length ? '' : word(all ? 'cus.no_match' : 'cus.search.failed');
+    status = found.length ? '' : t(all ? 'cus.no_match' : 'cus.search.failed');
   }
   function oninput(event: { currentTarget: HTMLInputElement }): void {
     const text = event.currentTarget.value.trim();
@@ -98,7 +97,7 @@
 <div class="field">
   <label for="{id}-name">
     {label}
-    {#if !required && !isSearch}<span class="dim">{say('optional')}</span>{/if}
+    {#if !required && !isSearch}<span class="dim">{t('optional')}</span>{/if}
   </label>
   <input
     id="{id}-name"
@@ -118,7 +117,7 @@
     onblur={close}
   />
   {#if found.length}
-    <div {id} role="listbox" aria-label={word('cus.suggestions')} use:reveal>
+    <div {id} role="listbox" aria-label={t('cus.suggestions')} use:reveal>
       {#each found as one, nth (one.id)}
         <button
           id="{id}-{nth}"
@@ -129,7 +128,8 @@
           onmousedown={(event) => event.preventDefault()}
           onclick={() => pick(one)}
         >
-          <span>{customerName(one)} <MembershipBadges customer={one} /></span> <span class="small dim">{contactLine(one)}</span>
+          <span>{customerName(one)} <MembershipBadges customer={one} /></span>
+          <span class="small dim">{contactLine(one)}</span>
         </button>
       {/each}
     </div>

@@ -2,18 +2,18 @@
 <script lang="ts">
   import FollowUpCheckbox from './FollowUpCheckbox.svelte';
   import { hasCredit, hasTickets, type Owner } from './replace-codes';
-  import { word } from 'texts:admin-links';
+  import { t } from 'texts:admin-links';
 
   type Props = { owners: Owner[]; why: 'address' | 'link'; checked: boolean };
   let { owners, why, checked = $bindable() }: Props = $props();
   const effects = $derived([
-    ...(owners.some(hasTickets) ? [word('links.codes.tickets')] : []),
-    ...(owners.some(hasCredit) ? [word('links.codes.credit')] : []),
+    ...(owners.some(hasTickets) ? [t('links.codes.tickets')] : []),
+    ...(owners.some(hasCredit) ? [t('links.codes.credit')] : []),
   ]);
 </script>
 
 <FollowUpCheckbox
-  label={effects.length ? word(`links.codes.${why}`) : undefined}
-  more={[...effects, word('links.codes.otherwise')].join(' ')}
+  label={effects.length ? t(`links.codes.${why}`) : undefined}
+  more={[...effects, t('links.codes.otherwise')].join(' ')}
   bind:checked
 />

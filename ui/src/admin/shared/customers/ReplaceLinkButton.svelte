@@ -4,7 +4,7 @@
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { type Owner, replaceCodes } from './replace-codes';
   import ReplaceCodesCheckbox from './ReplaceCodesCheckbox.svelte';
-  import { word } from 'texts:admin-links';
+  import { t } from 'texts:admin-links';
 
   type Props = {
     of: 'order' | 'right' | 'customer';
@@ -38,18 +38,18 @@
   }
 </script>
 
-<button class="button quiet" type="button" onclick={ask}>{word(`links.${amount}.replace`)}…</button>
-<span class="small" role="status" class:vh={!isDone}>{isDone ? word(`links.${amount}.done`) : ''}</span>
+<button class="button quiet" type="button" onclick={ask}>{t(`links.${amount}.replace`)}…</button>
+<span class="small" role="status" class:vh={!isDone}>{isDone ? t(`links.${amount}.done`) : ''}</span>
 {#if isAsking}
   <ActionDialog
-    title={word(`links.${of}.sure`)}
-    does={word(`links.${amount}.replace`)}
+    title={t(`links.${of}.sure`)}
+    does={t(`links.${amount}.replace`)}
     grave
     run={replace}
     onno={() => (isAsking = false)}
   >
-    <p>{word(`links.${of}.ends`)}</p>
-    <p>{email ? word(`links.${of}.sent`, { email }) : word('links.unsent')}</p>
+    <p>{t(`links.${of}.ends`)}</p>
+    <p>{email ? t(`links.${of}.sent`, { email }) : t('links.unsent')}</p>
     {#if owner}<ReplaceCodesCheckbox owners={[owner]} why="link" bind:checked={replacesCodes} />{/if}
   </ActionDialog>
 {/if}

@@ -1,7 +1,7 @@
 // Reading customers, and how their details are shown.
 import { client, given, type Schemas } from '$lib/api/client';
 import { date, list, type Money, money, time } from '$lib/i18n/format';
-import { tell } from 'texts:admin';
+import { t } from 'texts:admin';
 import { hasEmail } from './household';
 
 export type Customer = Schemas['Customer'];
@@ -26,7 +26,7 @@ export function customerName({ title, name, emails }: Details): string {
   // An imported name may already begin with the title.
   return title && !name.startsWith(`${title} `) ? `${title} ${name}` : name;
 }
-export const numberText = ({ number }: Details): string => (number ? tell('customer.number', { number }) : '');
+export const numberText = ({ number }: Details): string => (number ? t('customer.number', { number }) : '');
 /** This tells two customers with the same name apart. */
 export const contactLine = (details: Details): string =>
   [numberText(details), details.emails[0], details.phone, details.postal_address.split('\n')[0]]

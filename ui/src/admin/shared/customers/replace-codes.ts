@@ -3,7 +3,7 @@ import { client, given, type Schemas } from '$lib/api/client';
 import { cluster } from '$lib/api/clock';
 import { problemOf } from '$lib/api/problem';
 import { type Profile, readCustomer } from './customer';
-import { word } from 'texts:admin-links';
+import { t } from 'texts:admin-links';
 
 type Order = Schemas['Order'];
 export type Owner = Order | Profile;
@@ -46,7 +46,7 @@ async function replaceTickets(order: Order): Promise<void> {
 export async function replaceCodes(stale: Owner): Promise<void> {
   const owner = await ('next_visits' in stale ? readCustomer(stale.id) : readOrder(stale.id));
   for (const order of new Set(upcomingOrders(owner))) await replaceTickets(await readOrder(order));
-  const body = { reason: word('links.codes.reason') };
+  const body = { reason: t('links.codes.reason') };
   for (const { id: gift } of owner.credit ?? [])
     await given(client.POST('/api/v1/gift-vouchers/{gift}/replace', { params: { path: { gift } }, body }));
 }

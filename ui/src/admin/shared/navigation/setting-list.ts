@@ -1,6 +1,6 @@
 // The settings, for the Settings page, the tabs of a setting and the search.
 import { hrefOf, mayOpen, type Viewer } from './places';
-import { word } from 'texts:admin-settings';
+import { t } from 'texts:admin-settings';
 
 export const GROUPS = ['theatre', 'selling', 'money', 'email', 'people', 'system'] as const;
 
@@ -41,8 +41,8 @@ export type Setting = { group: (typeof GROUPS)[number]; title: string; pages: [S
 const pageOf = ([name, address]: [PageName, string]): SettingPage => ({
   name,
   href: hrefOf(address),
-  title: word(`settings.${name}`),
-  also: word(`settings.${name}.also`),
+  title: t(`settings.${name}`),
+  also: t(`settings.${name}.also`),
 });
 
 /** A setting of which the viewer may open only one page has the title of that page. */
@@ -51,5 +51,5 @@ export const settingsFor = (viewer: Viewer): Setting[] =>
     const all = Object.entries(pages) as [PageName, string][];
     const [first, ...others] = all.filter(([, address]) => mayOpen(address, viewer)).map(pageOf);
     if (!first) return [];
-    return [{ group, title: others.length ? word(`settings.${name}`) : first.title, pages: [first, ...others] }];
+    return [{ group, title: others.length ? t(`settings.${name}`) : first.title, pages: [first, ...others] }];
   });

@@ -1,7 +1,6 @@
 <!-- The fields for extras, donations, memberships and a gift voucher. They go inside a form. -->
 <script lang="ts">
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import Amount from '$admin/kit/money/Amount.svelte';
@@ -9,7 +8,7 @@
   import { textOf } from '$admin/kit/money/amounts';
   import { CODE, GIFT, keyOf, MESSAGE, mostOf, type Offer, rowsOf, schemeRowsOf, type Typed } from './line-form';
   import ShortGiftCodeWarning from './ShortGiftCodeWarning.svelte';
-  import { word } from 'texts:admin-lines';
+  import { t } from 'texts:admin-lines';
 
   let { offer, typed = $bindable(), wrong }: { offer: Offer; typed: Typed; wrong: string[] } = $props();
   const id = $props.id();
@@ -19,7 +18,7 @@
 </script>
 
 {#each offer.performances as performance (performance.id)}
-  <div role="group" aria-label={performance.name || word('sell.extras')}>
+  <div role="group" aria-label={performance.name || t('sell.extras')}>
     {#if performance.name}<h3>{performance.name}</h3>{/if}
     {#each performance.extras as extra (extra.id)}
       {@const most = mostOf(performance, extra)}
@@ -33,17 +32,17 @@
             <label for="{id}-{key}">{row.name}</label>
             <div class="small" class:dim={!isWrong} class:bad={isWrong} id="{id}-{key}-note">
               <Exact text={money({ amount: row.price, currency })} />
-              {#if extra.left === 0}· {word('sell.sold_out')}
-              {:else if isWrong}· {word('sell.most', { n: most })}
-              {:else if extra.one_per_ticket}· {word('sell.one')}
-              {:else if extra.left}· {word('sell.left', { n: extra.left })}{/if}
+              {#if extra.left === 0}· {t('sell.sold_out')}
+              {:else if isWrong}· {t('sell.most', { n: most })}
+              {:else if extra.one_per_ticket}· {t('sell.one')}
+              {:else if extra.left}· {t('sell.left', { n: extra.left })}{/if}
             </div>
           </div>
           <button
             class="button"
             type="button"
             tabindex="-1"
-            aria-label={word('sell.less', { name: row.name })}
+            aria-label={t('sell.less', { name: row.name })}
             disabled={!countOf(key)}
             onclick={() => step(key, -1)}
           >
@@ -63,7 +62,7 @@
             class="button"
             type="button"
             tabindex="-1"
-            aria-label={word('sell.more', { name: row.name })}
+            aria-label={t('sell.more', { name: row.name })}
             disabled={isFull}
             onclick={() => step(key, 1)}
           >
@@ -81,10 +80,10 @@
       {scheme.name}
       <div class="small dim">
         <Filled
-          text={word('sell.scheme', { n: scheme.months ?? 12 })}
+          text={t('sell.scheme', { n: scheme.months ?? 12 })}
           price={money(scheme.price ?? { amount: 0, currency })}
         />
-        {#if until}· {word('sell.scheme.until', { day: calendarDay(until) })}{/if}
+        {#if until}· {t('sell.scheme.until', { day: calendarDay(until) })}{/if}
       </div>
     </div>
     {#each schemeRowsOf(scheme) as row (row.isGift)}
@@ -93,7 +92,7 @@
           type="checkbox"
           bind:checked={() => !!typed[keyOf(row)], (isOn) => (typed[keyOf(row)] = isOn ? '1' : '')}
         />
-        {word(row.isGift ? 'sell.scheme.gift' : until ? 'sell.scheme.renew' : 'sell.scheme.join')}
+        {t(row.isGift ? 'sell.scheme.gift' : until ? 'sell.scheme.renew' : 'sell.scheme.join')}
       </label>
     {/each}
   </div>
@@ -101,7 +100,7 @@
 {#each offer.funds as fund (fund.id)}
   <div class="fund">
     <Amount
-      label={say('donation', { fund: fund.name })}
+      label={t('donation', { fund: fund.name })}
       {currency}
       bind:text={() => typed[fund.id] ?? '', (text) => (typed[fund.id] = text)}
     />
@@ -115,18 +114,18 @@
   </div>
 {/each}
 {#if offer.hasGift}
-  <Amount label={say('gift')} {currency} bind:text={() => typed[GIFT] ?? '', (text) => (typed[GIFT] = text)} />
+  <Amount label={t('gift')} {currency} bind:text={() => typed[GIFT] ?? '', (text) => (typed[GIFT] = text)} />
 {/if}
 {#if typed[GIFT]?.trim()}
   <label class="field">
-    <span>{word('sell.gift.code')} <span class="dim">{say('optional')}</span></span>
+    <span>{t('sell.gift.code')} <span class="dim">{t('optional')}</span></span>
     <input maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" bind:value={typed[CODE]} />
   </label>
   <ShortGiftCodeWarning code={typed[CODE]} />
 {/if}
 {#if typed[GIFT]?.trim() || offer.schemes?.flatMap(schemeRowsOf).some((row) => row.isGift && typed[keyOf(row)])}
   <label class="field">
-    <span>{word('sell.gift.message')} <span class="dim">{say('optional')}</span></span>
+    <span>{t('sell.gift.message')} <span class="dim">{t('optional')}</span></span>
     <input maxlength="200" autocomplete="off" bind:value={typed[MESSAGE]} />
   </label>
 {/if}

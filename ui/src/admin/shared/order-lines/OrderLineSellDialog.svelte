@@ -4,7 +4,7 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { Once } from '$lib/api/idempotency';
   import { money } from '$lib/i18n/format';
-  import { language, say } from '$lib/i18n/words.svelte';
+  import { language } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { Work } from '$lib/components/work.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
@@ -23,7 +23,7 @@
   import { focusFirstField } from './dialog-focus';
   import { type Offer, readTyped, type Typed } from './line-form';
   import { bodyOf, joinedIn, obstacleOf, totalOf } from './wanted-lines';
-  import { word } from 'texts:admin-lines';
+  import { t } from 'texts:admin-lines';
 
   type Props = {
     offer: Offer;
@@ -86,8 +86,8 @@
 </script>
 
 <Confirm
-  title={word(TITLES[kind])}
-  does={word(payment.way === 'free' ? 'sell.give' : kind === 'donation' ? 'sell.donation.do' : 'sell.do')}
+  title={t(TITLES[kind])}
+  does={t(payment.way === 'free' ? 'sell.give' : kind === 'donation' ? 'sell.donation.do' : 'sell.do')}
   amount={money(payment.total)}
   busy={work.busy}
   ready={isReady}
@@ -99,13 +99,13 @@
     <ChosenCustomerCard id={donor.customer} onremove={customer ? undefined : () => pick()} />
   {:else if !addsTo && kind !== 'gift_voucher'}
     <CustomerNameField
-      label={say('form.name')}
+      label={t('form.name')}
       required={isJoining}
       bind:value={() => donor.name, (text) => (donor = renamed(donor, text))}
       onpick={pick}
     />
     <label class="field">
-      <span>{say('form.email')} <span class="dim">{say('optional')}</span></span>
+      <span>{t('form.email')} <span class="dim">{t('optional')}</span></span>
       <input
         type="email"
         maxlength="200"
@@ -115,25 +115,25 @@
     </label>
     {#if isJoining}
       <label class="field">
-        <span>{say('form.phone')} <span class="dim">{say('optional')}</span></span>
+        <span>{t('form.phone')} <span class="dim">{t('optional')}</span></span>
         <input type="tel" maxlength="64" autocomplete="off" bind:value={donor.phone} />
       </label>
     {/if}
   {/if}
-  {#if isEmpty}<p class="dim">{word(`${TITLES[kind]}.empty`)}</p>
+  {#if isEmpty}<p class="dim">{t(`${TITLES[kind]}.empty`)}</p>
   {:else}
     <p class="total">
-      <span>{word('sell.total')}</span>
+      <span>{t('sell.total')}</span>
       <b class="num" data-total><Exact text={money(payment.way === 'free' ? payment.total : payment.terms.due())} /></b>
     </p>
     <Tenders {payment} />
     {#if payment.way === 'free'}
       <label class="field">
-        <span>{word('sell.give.reason')}</span>
+        <span>{t('sell.give.reason')}</span>
         <input required pattern=".*\S.*" maxlength="200" autocomplete="off" bind:value={reason} />
       </label>
     {/if}
-    {#if obstacle}<p class="note warn" role="alert">{word(`sell.refused.${obstacle}`)}</p>{/if}
+    {#if obstacle}<p class="note warn" role="alert">{t(`sell.refused.${obstacle}`)}</p>{/if}
     <p class="small"><TillNote {till} currency={offer.currency} /></p>
   {/if}
   {#if work.problem?.reason === 'name-differs'}

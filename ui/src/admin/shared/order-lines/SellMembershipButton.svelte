@@ -3,7 +3,7 @@
   import { go } from '$lib/navigation/router.svelte';
   import type { Customer } from '$admin/shared/customers/customer';
   import OrderLineSellDialog from './OrderLineSellDialog.svelte';
-  import { word } from 'texts:admin-lines';
+  import { t } from 'texts:admin-lines';
   import type { Scheme } from '$admin/shared/subscriptions/read-memberships';
 
   let { schemes, customer }: { schemes: Scheme[]; customer?: Customer } = $props();
@@ -13,7 +13,7 @@
 
 {#each currencies as one (one)}
   <button class="button" type="button" onclick={() => (currency = one)}>
-    {word('sell.membership')}{currencies.size > 1 ? ` (${one})` : ''}
+    {t('sell.membership')}{currencies.size > 1 ? ` (${one})` : ''}
   </button>
 {/each}
 {#if currency}
@@ -24,5 +24,10 @@
     schemes: schemes.filter(({ price }) => price?.currency === currency),
     hasGift: false,
   }}
-  <OrderLineSellDialog {offer} {customer} ondone={({ id }) => go(`/admin/order/${id}`)} onno={() => (currency = undefined)} />
+  <OrderLineSellDialog
+    {offer}
+    {customer}
+    ondone={({ id }) => go(`/admin/order/${id}`)}
+    onno={() => (currency = undefined)}
+  />
 {/if}

@@ -1,6 +1,6 @@
 <!-- Warns while the code of a pre-printed gift voucher is short enough to be guessed. -->
 <script lang="ts">
-  import { word } from 'texts:admin-lines';
+  import { t } from 'texts:admin-lines';
 
   let { code = '' }: { code: string | undefined } = $props();
   const SAFE_LENGTH = 10;
@@ -8,5 +8,5 @@
 </script>
 
 {#if length && length < SAFE_LENGTH}
-  <p class="note warn small" role="status">{word('sell.gift.code.short', { n: SAFE_LENGTH })}</p>
+  <p class="note warn small" role="status">{t('sell.gift.code.short', { n: SAFE_LENGTH })}</p>
 {/if}

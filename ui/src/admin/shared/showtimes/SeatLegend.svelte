@@ -1,13 +1,13 @@
 <!-- What the shapes on the seat map mean. -->
 <script lang="ts">
-  import { tell } from 'texts:admin';
+  import { t } from 'texts:admin';
 
   const STATES = ['free', 'held', 'sold', 'blocked', 'selected'] as const;
   let { labels = {} }: { labels?: Partial<Record<(typeof STATES)[number], string>> } = $props();
 </script>
 
 <p class="legend" aria-hidden="true">
-  {#each STATES as state (state)}<span><i data-shape={state}></i>{labels[state] ?? tell(`count.${state}`)}</span>{/each}
+  {#each STATES as state (state)}<span><i data-shape={state}></i>{labels[state] ?? t(`count.${state}`)}</span>{/each}
 </p>
 
 <style>

@@ -3,7 +3,7 @@
   import { language } from '$lib/i18n/words.svelte';
   import { downloads, failedDownloads } from '$lib/components/downloads.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { tell } from 'texts:admin';
+  import { t } from 'texts:admin';
   import WaitingNotice from '$admin/kit/WaitingNotice.svelte';
 
   const megabytes = (bytes: number) =>
@@ -14,16 +14,16 @@
 
 <div class="downloads">
   {#each downloads as download (download)}
-    <WaitingNotice text={tell('download.preparing', { name: download.name })} progress={download.progress}>
+    <WaitingNotice text={t('download.preparing', { name: download.name })} progress={download.progress}>
       {#if download.receivedBytes}<span class="num">{megabytes(download.receivedBytes)}</span>{/if}
-      <button class="button small" type="button" onclick={download.cancel}>{tell('download.cancel')}</button>
+      <button class="button small" type="button" onclick={download.cancel}>{t('download.cancel')}</button>
     </WaitingNotice>
   {/each}
   {#each failedDownloads as failed, at (failed)}
     <div class="note row">
-      <span>{tell('download.failed', { name: failed.name })}</span>
+      <span>{t('download.failed', { name: failed.name })}</span>
       <button class="button small" type="button" onclick={() => failedDownloads.splice(at, 1)}>
-        {tell('download.dismiss')}
+        {t('download.dismiss')}
       </button>
     </div>
     <Refusal problem={failed.problem} />

@@ -4,13 +4,13 @@
   import Head from '$admin/shared/navigation/Head.svelte';
   import { homeOf } from '$admin/shared/navigation/menu';
   import { hrefOf, type Place } from '$admin/shared/navigation/places';
-  import { tell } from 'texts:admin-frame';
+  import { t } from 'texts:admin-frame';
 
   let { place }: { place: Place } = $props();
 </script>
 
-<Head title={tell('denied')} />
+<Head title={t('denied')} />
 <div class="card empty" data-denied>
-  <p>{tell(place.for.every((who) => who === 'operator') ? 'denied.operator' : 'denied.more')}</p>
-  <a class="button main" href={hrefOf(homeOf(viewer()))}>{tell('denied.home')}</a>
+  <p>{t(place.for.every((who) => who === 'operator') ? 'denied.operator' : 'denied.more')}</p>
+  <a class="button main" href={hrefOf(homeOf(viewer()))}>{t('denied.home')}</a>
 </div>

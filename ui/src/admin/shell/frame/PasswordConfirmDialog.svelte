@@ -7,7 +7,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { who } from '$admin/shared/session/session.svelte';
   import type { Purpose } from '$admin/shared/session/password-confirmation.svelte';
-  import { tell } from 'texts:admin-frame';
+  import { t } from 'texts:admin-frame';
 
   let { purpose, onanswer }: { purpose: Purpose; onanswer: (token?: string) => void } = $props();
   const work = new Work();
@@ -26,16 +26,16 @@
 
 <Confirm
   titleId="password-title"
-  title={tell('password.title')}
-  does={tell(purpose === 'download' ? 'password.download.do' : 'password.do')}
+  title={t('password.title')}
+  does={t(purpose === 'download' ? 'password.download.do' : 'password.do')}
   busy={work.busy}
   onyes={confirm}
   onno={() => onanswer()}
 >
-  <p>{tell(purpose === 'download' ? 'password.download.more' : 'password.more')}</p>
+  <p>{t(purpose === 'download' ? 'password.download.more' : 'password.more')}</p>
   <input hidden readonly autocomplete="username" value={who()} />
   <label class="field">
-    <span>{tell('password.label')}</span>
+    <span>{t('password.label')}</span>
     <input
       type="password"
       autocomplete="current-password"
@@ -44,7 +44,7 @@
       bind:value={password}
     />
   </label>
-  {#if work.problem?.status === 422}<p class="bad" role="alert">{tell('password.wrong')}</p>
-  {:else if work.problem?.status === 429}<p class="bad" role="alert">{tell('password.wait')}</p>
+  {#if work.problem?.status === 422}<p class="bad" role="alert">{t('password.wrong')}</p>
+  {:else if work.problem?.status === 429}<p class="bad" role="alert">{t('password.wait')}</p>
   {:else if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>

@@ -9,7 +9,7 @@
 
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { awaitsZone, rereadZone } from '$admin/shared/session/session.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
 
@@ -33,6 +33,6 @@
 {:then { default: Content }}
   <Content {id} />
 {:catch}
-  <Head title={say('problem.title')} />
-  <button class="button" type="button" onclick={() => location.reload()}>{say('retry')}</button>
+  <Head title={t('problem.title')} />
+  <button class="button" type="button" onclick={() => location.reload()}>{t('retry')}</button>
 {/await}

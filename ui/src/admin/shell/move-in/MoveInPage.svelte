@@ -1,7 +1,6 @@
 <!-- Moving in from another system: its steps, or the import of one list. -->
 <script lang="ts">
-  import { word } from 'texts:admin-lists';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:admin-lists';
   import Head from '$admin/shared/navigation/Head.svelte';
   import MoveInStepsPage from './MoveInStepsPage.svelte';
 
@@ -17,9 +16,9 @@
 {#if load}
   {#await load()}
     <div class="skeleton" aria-hidden="true"><div></div></div>
-  {:then { default: List }}<List id="" back={{ href: '/admin/move-in', name: word('lists.move_in') }} />
+  {:then { default: List }}<List id="" back={{ href: '/admin/move-in', name: t('lists.move_in') }} />
   {:catch}
-    <Head title={say('problem.title')} />
-    <button class="button" type="button" onclick={() => location.reload()}>{say('retry')}</button>
+    <Head title={t('problem.title')} />
+    <button class="button" type="button" onclick={() => location.reload()}>{t('retry')}</button>
   {/await}
 {:else}<MoveInStepsPage />{/if}

@@ -1,6 +1,6 @@
 <!-- The lists that a house brings along, in the order in which to import them, and what it has of each. -->
 <script lang="ts">
-  import { word } from 'texts:admin-lists';
+  import { t } from 'texts:admin-lists';
   import Head from '$admin/shared/navigation/Head.svelte';
   import Loaded from '$admin/kit/Loaded.svelte';
   import { Query } from '$admin/kit/query.svelte';
@@ -12,8 +12,8 @@
   const FIRST = { subscribers: '/admin/subscriptions/new', members: '/admin/memberships/new' };
 </script>
 
-<Head title={word('lists.move_in')} />
-<p class="lead">{word('lists.move_in.lead')}</p>
+<Head title={t('lists.move_in')} />
+<p class="lead">{t('lists.move_in.lead')}</p>
 <Loaded of={progress}>
   {#snippet children(steps)}
     <ol class="plain stack">
@@ -21,27 +21,27 @@
         {@const { n, blocked } = steps[step]}
         <li class="slip stack" data-step={step}>
           <div class="row">
-            <h2>{at + 1}. {word(`lists.${step}`)}</h2>
-            {#if n}<span class="tag ok">{word(`lists.${step}.count`, { n })}</span>{/if}
+            <h2>{at + 1}. {t(`lists.${step}`)}</h2>
+            {#if n}<span class="tag ok">{t(`lists.${step}.count`, { n })}</span>{/if}
           </div>
-          <p>{word(`lists.${step}.more`)}</p>
+          <p>{t(`lists.${step}.more`)}</p>
           <p class="row">
             {#if blocked && (step === 'subscribers' || step === 'members')}
-              <a class="button" href={FIRST[step]}>{word(`lists.${step}.first`)}</a>
+              <a class="button" href={FIRST[step]}>{t(`lists.${step}.first`)}</a>
             {:else}
               <a class="button" href="/admin/move-in/{step}">
-                {word(`lists.${step}.import`)}
+                {t(`lists.${step}.import`)}
               </a>
             {/if}
             <button class="button quiet" type="button" onclick={() => saveTemplate(TEMPLATES[step])}>
-              {word('lists.template')}
+              {t('lists.template')}
             </button>
           </p>
         </li>
       {/each}
     </ol>
     {#if steps.untold}
-      <p class="note">{word('lists.send')} <a href="/admin/move-in/tickets">{word('lists.send.do')}</a></p>
+      <p class="note">{t('lists.send')} <a href="/admin/move-in/tickets">{t('lists.send.do')}</a></p>
     {/if}
   {/snippet}
 </Loaded>

@@ -1,7 +1,6 @@
 <!-- Imports subscribers into any subscription that has performances left. -->
 <script lang="ts">
-  import { word as lists } from 'texts:admin-lists';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-lists+admin-renewal';
   import Head from '$admin/shared/navigation/Head.svelte';
   import Loaded from '$admin/kit/Loaded.svelte';
   import { Query } from '$admin/kit/query.svelte';
@@ -13,10 +12,10 @@
   const running = Query.of(async () => (await readSubscriptions()).filter(({ home }) => home));
 </script>
 
-<Head title={word('renew.import')} {back} />
+<Head title={t('renew.import')} {back} />
 <Loaded of={running}>
   {#snippet children(subscriptions)}
     {#if subscriptions.length}<SubscriberImportWizard {subscriptions} next={back} />
-    {:else}<a class="button main" href="/admin/subscriptions/new">{lists('lists.subscribers.first')}</a>{/if}
+    {:else}<a class="button main" href="/admin/subscriptions/new">{t('lists.subscribers.first')}</a>{/if}
   {/snippet}
 </Loaded>

@@ -4,12 +4,12 @@
   import Head from '$admin/shared/navigation/Head.svelte';
   import QuietHours from '$admin/messages/mailings/QuietHours.svelte';
   import { organization } from '$admin/shared/session/session.svelte';
-  import { word } from 'texts:admin-settings';
+  import { t } from 'texts:admin-settings';
 
   let { id: _ }: { id: string } = $props();
 </script>
 
-<Head title={word('settings.reminders')} />
+<Head title={t('settings.reminders')} />
 <div class="cols even">
   <div class="slip"><MessageSettings organization={organization() ?? ''} /></div>
   <QuietHours organization={organization() ?? ''} />

@@ -3,10 +3,9 @@
   import { has } from '$admin/kit/fold';
   import Head from '$admin/shared/navigation/Head.svelte';
   import { viewer } from '$admin/shared/session/session.svelte';
-  import { tell } from 'texts:admin';
   import { GROUPS, type PageName, type Setting, settingsFor } from '$admin/shared/navigation/setting-list';
   import { READERS, type Summary } from './setting-values';
-  import { word } from 'texts:admin-settings';
+  import { t } from 'texts:admin+admin-settings';
 
   let { id: _ }: { id: string } = $props();
   const TONES = { off: '', missing: 'warn', test: 'warn', check: 'warn', failing: 'bad' };
@@ -27,7 +26,7 @@
       .slice(isFirstNamed ? 1 : 0)
       .map((one) => one.title)
       .join(', ');
-    const others = isFirstNamed && names ? word('settings.others', { names }) : names;
+    const others = isFirstNamed && names ? t('settings.others', { names }) : names;
     const about = [value, others].filter(Boolean).join(' · ');
     return page ? [{ group, name, title, about, tag: summary?.tag, href: page.href }] : [];
   }
@@ -35,7 +34,7 @@
     try {
       summaries[name] = await READERS[name]?.();
     } catch {
-      summaries[name] = { value: word('settings.unknown') };
+      summaries[name] = { value: t('settings.unknown') };
     }
   }
   // An effect, because the values are worded again when the language changes.
@@ -44,12 +43,12 @@
   });
 </script>
 
-<Head title={tell('nav.settings')}>
+<Head title={t('nav.settings')}>
   <input
     class="input"
     type="search"
-    aria-label={word('settings.search')}
-    placeholder={word('settings.search')}
+    aria-label={t('settings.search')}
+    placeholder={t('settings.search')}
     bind:value={search}
   />
 </Head>
@@ -58,13 +57,13 @@
     {@const settings = found.filter((setting) => setting.group === group)}
     {#if settings.length}
       <section class="card">
-        <header><h2>{word(`settings.group.${group}`)}</h2></header>
+        <header><h2>{t(`settings.group.${group}`)}</h2></header>
         <ul class="plain">
           {#each settings as { name, href, title, about, tag } (name)}
             <li data-setting={name}>
               <a {href}>
                 <span class="what"><b>{title}</b><br /><span class="small dim">{about}</span></span>
-                {#if tag}<span class="tag {TONES[tag]}">{word(`settings.tag.${tag}`)}</span>{/if}
+                {#if tag}<span class="tag {TONES[tag]}">{t(`settings.tag.${tag}`)}</span>{/if}
               </a>
             </li>
           {/each}
@@ -73,7 +72,7 @@
     {/if}
   {/each}
 </div>
-{#if !found.length}<div class="card empty" role="status"><p>{word('settings.search.none')}</p></div>{/if}
+{#if !found.length}<div class="card empty" role="status"><p>{t('settings.search.none')}</p></div>{/if}
 
 <style>
   .groups {

@@ -7,19 +7,19 @@ import { readExtras } from '$admin/catalogue/extras/read-extras';
 import { paymentsOf, readPaymentMethod } from '$admin/shared/payments/online-payment-status';
 import { organization, usesOtherRegister } from '$admin/shared/session/session.svelte';
 import type { PageName } from '$admin/shared/navigation/setting-list';
-import { word } from 'texts:admin-settings';
+import { t } from 'texts:admin-settings';
 
 /** A setting has a tag only if it is off or something is wrong. */
 export type Summary = { value: string; tag?: 'off' | 'missing' | 'test' | 'check' | 'failing' };
 
 const NAMED_MAX = 2;
 const own = () => ({ params: { path: { organization: organization() ?? '' } } });
-const unset = (tag?: Summary['tag']): Summary => ({ value: word('settings.none'), tag });
+const unset = (tag?: Summary['tag']): Summary => ({ value: t('settings.none'), tag });
 
 function listing(all: string[], tagIfEmpty?: Summary['tag']): Summary {
   if (!all.length) return unset(tagIfEmpty);
   const names = all.slice(0, NAMED_MAX).join(', ');
-  return { value: all.length > NAMED_MAX ? word('settings.more', { names, n: all.length - NAMED_MAX }) : names };
+  return { value: all.length > NAMED_MAX ? t('settings.more', { names, n: all.length - NAMED_MAX }) : names };
 }
 
 function offered(all: { name: string; offered: boolean }[]): Summary {
@@ -50,7 +50,7 @@ export const READERS: Partial<Record<PageName, () => Summary | Promise<Summary>>
     return offered ? { value: amounts.map(format).join(' · ') || `${format(min)} – ${format(max)}` } : unset('off');
   },
   extras: async () => offered(await readExtras()),
-  register: () => ({ value: word(usesOtherRegister() ? 'settings.register.other' : 'settings.register.own') }),
+  register: () => ({ value: t(usesOtherRegister() ? 'settings.register.other' : 'settings.register.own') }),
   async wallets() {
     const { apple, google } = await given(client.GET('/api/v1/wallets'));
     const summary = listing([...(apple ? ['Apple Wallet'] : []), ...(google ? ['Google Wallet'] : [])], 'off');
@@ -59,12 +59,12 @@ export const READERS: Partial<Record<PageName, () => Summary | Promise<Summary>>
   async payments() {
     const standing = paymentsOf(await readPaymentMethod());
     const tags = { test: 'test', none: 'off', card: undefined, transfer: undefined } as const;
-    return { value: word(`settings.payments.${standing}`), tag: tags[standing] };
+    return { value: t(`settings.payments.${standing}`), tag: tags[standing] };
   },
   async bank() {
     const { iban, offered } = await given(client.GET('/api/v1/bank-account'));
     if (!iban) return unset('off');
-    return { value: word('settings.bank.ending', { digits: iban.slice(-4) }), tag: offered ? undefined : 'off' };
+    return { value: t('settings.bank.ending', { digits: iban.slice(-4) }), tag: offered ? undefined : 'off' };
   },
   async defaults() {
     const { fees, taxes } = await given(client.GET('/api/v1/price-defaults'));
@@ -88,14 +88,14 @@ export const READERS: Partial<Record<PageName, () => Summary | Promise<Summary>>
     if (source === 'disabled') return unset('off');
     if (server) return { value: server.host, tag: pause || (source === 'saved' && isLost) ? 'failing' : undefined };
     return outbox.waiting
-      ? { value: word('settings.mail.waiting', { n: outbox.waiting }), tag: 'missing' }
+      ? { value: t('settings.mail.waiting', { n: outbox.waiting }), tag: 'missing' }
       : unset('missing');
   },
-  moving: () => ({ value: word('settings.moving.about') }),
-  outbox: () => ({ value: word('settings.outbox.about') }),
+  moving: () => ({ value: t('settings.moving.about') }),
+  outbox: () => ({ value: t('settings.outbox.about') }),
   async health() {
     const { nodes, conditions } = await given(client.GET('/api/v1/cluster/health'));
-    const value = word('settings.health.nodes', { n: nodes.filter((node) => node.responds).length, all: nodes.length });
+    const value = t('settings.health.nodes', { n: nodes.filter((node) => node.responds).length, all: nodes.length });
     return { value, tag: conditions.length ? 'check' : undefined };
   },
   async backup() {

@@ -8,8 +8,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may, usesOtherRegister } from '$admin/shared/session/session.svelte';
   import { readSteps, skip, type StepName } from './setup-steps';
-  import { word as tell } from 'texts:admin-example';
-  import { word } from 'texts:admin-setup';
+  import { t } from 'texts:admin-example+admin-setup';
 
   /** `onfilled` is called once there is an example. */
   let { isSelling, onfilled }: { isSelling: boolean; onfilled: () => void } = $props();
@@ -43,32 +42,32 @@
 {#if next}
   <section class="card" aria-labelledby="checklist" data-checklist={next.name}>
     <header>
-      <h2 id="checklist">{word('live')}</h2>
-      <span class="dim push">{word('live.progress', { n: done, all: steps.length })}</span>
+      <h2 id="checklist">{t('live')}</h2>
+      <span class="dim push">{t('live.progress', { n: done, all: steps.length })}</span>
     </header>
     <ol class="plain todo">
       {#each steps as { name, state, text, links = [], needsConfiguration, maySkip }, nth (name)}
         <li class={state} class:later={isSelling && name !== next.name} data-step={name} data-state={state}>
           <span class="sign" class:ok={state === 'done'} aria-hidden="true">{state === 'done' ? '✓' : nth + 1}</span>
           <div class="what">
-            <b>{word(`live.${name}`)}</b>
-            {#if state === 'done'}<span class="vh">{word('live.done')}</span>{/if}
-            {#if state === 'skipped'}<span class="tag">{word('live.skipped')}</span>{/if}
-            {#if text}<p class="small dim">{word(text)}</p>{/if}
+            <b>{t(`live.${name}`)}</b>
+            {#if state === 'done'}<span class="vh">{t('live.done')}</span>{/if}
+            {#if state === 'skipped'}<span class="tag">{t('live.skipped')}</span>{/if}
+            {#if text}<p class="small dim">{t(text)}</p>{/if}
             {#if needsConfiguration}
               <details class="small">
-                <summary>{word('live.payments.how')}</summary>
-                <p>{word('live.payments.config')}</p>
+                <summary>{t('live.payments.how')}</summary>
+                <p>{t('live.payments.config')}</p>
                 <pre translate="no">{CONFIG}</pre>
-                <p><a href={TOPICS.providers} target="_blank">{word('live.payments.other')}</a></p>
+                <p><a href={TOPICS.providers} target="_blank">{t('live.payments.other')}</a></p>
               </details>
             {/if}
           </div>
           {#each links as { href, label }, place (href)}
-            <a class="button" class:main={name === next.name && !place} {href}>{word(label)}</a>
+            <a class="button" class:main={name === next.name && !place} {href}>{t(label)}</a>
           {/each}
           {#if maySkip}
-            <button class="button quiet" type="button" onclick={() => skipStep(name)}>{word('live.skip')}</button>
+            <button class="button quiet" type="button" onclick={() => skipStep(name)}>{t('live.skip')}</button>
           {/if}
         </li>
       {/each}
@@ -76,14 +75,14 @@
     {#if namesRegister || isNew}
       <footer class="stack">
         {#if namesRegister}
-          <p>{word('live.register')} <a href="/admin/register">{word('live.register.see')}</a></p>
+          <p>{t('live.register')} <a href="/admin/register">{t('live.register.see')}</a></p>
         {/if}
-        {#if isNew}<p><a href="/admin/move-in">{word('live.moving')}</a></p>{/if}
+        {#if isNew}<p><a href="/admin/move-in">{t('live.moving')}</a></p>{/if}
         {#if isNew && !example()}
           <p class="row">
-            <span>{tell('example.offer')} {tell('example.offer.more')}</span>
+            <span>{t('example.offer')} {t('example.offer.more')}</span>
             <button class="button" type="button" disabled={filling.busy} onclick={addExample}>
-              {tell('example.fill')}
+              {t('example.fill')}
             </button>
           </p>
         {/if}

@@ -4,7 +4,7 @@ import { dayShort } from '$lib/i18n/format';
 import type { Listed } from '$admin/shared/showtimes/programme';
 import { isChoosing } from './needs';
 import { changeInWords, outcomesInWords } from '$admin/door/calls/outcomes';
-import { word } from 'texts:admin-calls';
+import { t } from 'texts:admin-calls';
 
 export type Notice = { kind: 'ring' | 'choosing'; date: Listed; text: string; more: string[]; does: string };
 
@@ -13,13 +13,13 @@ function noticesOf(date: Listed, { counts, outcomes }: Schemas['CallList'], now:
   const about = changeInWords(date);
   const notices: Notice[] = [];
   if (counts.to_ring) {
-    const text = word('calls.left', { n: counts.to_ring });
-    notices.push({ kind: 'ring', date, text, more: [about], does: word('calls.open') });
+    const text = t('calls.left', { n: counts.to_ring });
+    notices.push({ kind: 'ring', date, text, more: [about], does: t('calls.open') });
   }
   if (date.choice && isChoosing(date, now) && outcomes.length) {
-    const text = word('calls.choosing', { day: dayShort(date.choice.until, zone) });
+    const text = t('calls.choosing', { day: dayShort(date.choice.until, zone) });
     const more = [about, outcomesInWords(outcomes)];
-    notices.push({ kind: 'choosing', date, text, more, does: word('calls.choosing.open') });
+    notices.push({ kind: 'choosing', date, text, more, does: t('calls.choosing.open') });
   }
   return notices;
 }

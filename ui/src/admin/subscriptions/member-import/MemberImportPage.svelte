@@ -1,6 +1,6 @@
 <!-- Imports the members of one scheme or, without an `id`, of any. -->
 <script lang="ts">
-  import { word } from 'texts:admin-memberships';
+  import { t } from 'texts:admin-memberships';
   import { now } from '$lib/api/now.svelte';
   import { listAddress } from '$admin/shared/customers/filters';
   import { dayAt } from '$admin/kit/time/days';
@@ -20,21 +20,21 @@
 </script>
 
 <Head
-  title={word('mem.import')}
+  title={t('mem.import')}
   sub={id && schemes.value?.[0]?.name}
-  back={back ?? { href: '/admin/memberships', name: word('mem.memberships') }}
+  back={back ?? { href: '/admin/memberships', name: t('mem.memberships') }}
 />
-<p class="lead">{word('mem.import.lead')}</p>
+<p class="lead">{t('mem.import.lead')}</p>
 <Loaded of={schemes}>
   {#snippet children(all)}
     {#if all.length}<ListImportWizard
         kind={members(all, today, settings)}
-        next={back ?? { href: listAddress({ scheme: id }), name: word('mem.import.show') }}
+        next={back ?? { href: listAddress({ scheme: id }), name: t('mem.import.show') }}
       >
         {#snippet options()}
           <div class="row">
             <Field
-              label={word('mem.import.usual_day')}
+              label={t('mem.import.usual_day')}
               optional
               type="date"
               min="1900-01-01"
@@ -45,9 +45,9 @@
         {/snippet}
         {#snippet findings(run)}
           {@const lapsed = run.rows.filter(({ member }) => member.valid_until < today).length}
-          {#if run.unnumbered}<p class="note warn">{word('mem.import.unnumbered', { n: run.unnumbered })}</p>{/if}
-          {#if lapsed}<p class="note warn">{word('mem.import.lapsed', { n: lapsed })}</p>{/if}
+          {#if run.unnumbered}<p class="note warn">{t('mem.import.unnumbered', { n: run.unnumbered })}</p>{/if}
+          {#if lapsed}<p class="note warn">{t('mem.import.lapsed', { n: lapsed })}</p>{/if}
         {/snippet}
-      </ListImportWizard>{:else}<a class="button main" href="/admin/memberships/new">{word('mem.new')}</a>{/if}
+      </ListImportWizard>{:else}<a class="button main" href="/admin/memberships/new">{t('mem.new')}</a>{/if}
   {/snippet}
 </Loaded>

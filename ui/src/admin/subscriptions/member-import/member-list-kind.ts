@@ -1,5 +1,5 @@
 // A list of members: one on each line, with the last day and the number on their card.
-import { word } from 'texts:admin-memberships';
+import { t } from 'texts:admin-memberships';
 import { client, given, type Schemas } from '$lib/api/client';
 import { calendarDay } from '$admin/kit/money/format';
 import { wordsOf } from '$admin/imports/customers/marketing';
@@ -62,12 +62,12 @@ class MemberRun extends Run<Row> {
 export const members = (schemes: Choice[], today: string, settings: { usualDay: string }): Kind<Row, MemberRun> => ({
   fields: {
     target: targetField(
-      () => word('mem.import.scheme'),
+      () => t('mem.import.scheme'),
       [/^(membership )?(scheme|level)$|^member(ship)? (type|category)$|^mitglieds(chafts)?art$|^uyelik (turu|tipi)$/],
       schemes,
     ),
     valid_until: {
-      label: () => word('mem.import.valid_until'),
+      label: () => t('mem.import.valid_until'),
       headings: [
         /expir|ablauf|bitis|gecerlilik|(until|through|thru)$|\b((membership )?ends?|end date|last day|valid to|(gue?ltig|bezahlt|mitglied)?bis|ende|enddatum|son gun)\b/,
         /^(next )?renewal( due)?( date| on)?$|^renews( on)?$|^yenileme tarihi$/,
@@ -75,7 +75,7 @@ export const members = (schemes: Choice[], today: string, settings: { usualDay: 
       days: (text) => daysOf(text, today),
     },
     member_number: {
-      label: () => word('mem.import.member_number'),
+      label: () => t('mem.import.member_number'),
       headings: [
         /^(member(ship)?|mitglied(s|er)?|uye(lik)?) ?(card )?(number|no|nr|id|nummer|numarasi)$/,
         /^(card|karten|ausweis|kart) ?(number|no|nr|nummer|numarasi)$/,
@@ -97,24 +97,24 @@ export const members = (schemes: Choice[], today: string, settings: { usualDay: 
   },
   start: (rows, mode) => new MemberRun(rows, mode),
   words: () => ({
-    menu: word('mem.import.menu'),
-    nothing: word('mem.import.nothing'),
+    menu: t('mem.import.menu'),
+    nothing: t('mem.import.nothing'),
     outcomes: {
-      created: word('mem.outcome.created'),
-      completed: word('mem.outcome.completed'),
-      unchanged: word('mem.outcome.unchanged'),
+      created: t('mem.outcome.created'),
+      completed: t('mem.outcome.completed'),
+      unchanged: t('mem.outcome.unchanged'),
     },
-    changed: word('mem.import.changed'),
+    changed: t('mem.import.changed'),
     hasOneLineEach: true,
   }),
   describe: ({ member: { number = '', valid_until } }) => [
-    number && `${word('mem.import.member_number')} ${number}`,
-    valid_until && word('mem.card.until', { day: calendarDay(valid_until) }),
+    number && `${t('mem.import.member_number')} ${number}`,
+    valid_until && t('mem.card.until', { day: calendarDay(valid_until) }),
   ],
-  remarksOn: ({ member }) => (member.valid_until < '2000' ? [word('mem.import.last_century')] : []),
+  remarksOn: ({ member }) => (member.valid_until < '2000' ? [t('mem.import.last_century')] : []),
   whyRefused({ refused }, usual) {
     const own = refused === 'membership-end' ? 'valid_until' : REASONS.find((reason) => reason === refused);
-    return own ? word(`mem.refused.${own}`) : usual;
+    return own ? t(`mem.refused.${own}`) : usual;
   },
-  action: (n) => (n ? word('mem.import.do', { n }) : undefined),
+  action: (n) => (n ? t('mem.import.do', { n }) : undefined),
 });

@@ -8,7 +8,7 @@
   import MembershipPeriodItem from './MembershipPeriodItem.svelte';
   import { type Membership, readMembershipsOf, type Scheme } from '$admin/shared/subscriptions/read-memberships';
   import SellMembershipButton from '$admin/shared/order-lines/SellMembershipButton.svelte';
-  import { word } from 'texts:admin-memberships';
+  import { t } from 'texts:admin-memberships';
 
   let { customer, schemes, onchange }: { customer: Profile; schemes: Scheme[]; onchange: () => Promise<void> } =
     $props();
@@ -25,15 +25,15 @@
 
 <section class="slip" data-memberships>
   <div class="row">
-    <h2>{word('mem.memberships')}</h2>
+    <h2>{t('mem.memberships')}</h2>
     <span class="row push">
-      <button class="button" type="button" onclick={() => (isGranting = true)}>{word('mem.grant')}</button>
+      <button class="button" type="button" onclick={() => (isGranting = true)}>{t('mem.grant')}</button>
       <SellMembershipButton {schemes} {customer} />
     </span>
   </div>
   {#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
   {#each memberships ?? [] as membership (membership.id)}<MembershipPeriodItem {membership} {onchange} />{/each}
-  {#if memberships?.length === 0}<p class="dim">{word('mem.never')}</p>{/if}
+  {#if memberships?.length === 0}<p class="dim">{t('mem.never')}</p>{/if}
 </section>
 {#if isGranting}
   <MembershipGrantDialog

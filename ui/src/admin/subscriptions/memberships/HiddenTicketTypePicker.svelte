@@ -4,7 +4,7 @@
   import { problemOf } from '$lib/api/problem';
   import { playing } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { word } from 'texts:admin-memberships';
+  import { t } from 'texts:admin-memberships';
 
   let { chosen = $bindable() }: { chosen: string[] } = $props();
   const atFirst = untrack(() => [...chosen]);
@@ -15,19 +15,19 @@
     );
     const found = types.filter(({ id, hidden }) => hidden || atFirst.includes(id));
     return new Map([
-      ...atFirst.map((id) => [id, word('mem.types.unused')] as const),
+      ...atFirst.map((id) => [id, t('mem.types.unused')] as const),
       ...found.map(({ id, name }) => [id, name] as const),
     ]);
   }
 </script>
 
 <div role="group" aria-labelledby="hidden-types">
-  <strong id="hidden-types">{word('mem.types')}</strong>
+  <strong id="hidden-types">{t('mem.types')}</strong>
   {#await read() then types}
     {#each types as [id, name] (id)}
       <label class="check"><input type="checkbox" value={id} bind:group={chosen} />{name}</label>
     {/each}
-    <p class="small dim">{word(types.size ? 'mem.types.hint' : 'mem.types.none')}</p>
+    <p class="small dim">{t(types.size ? 'mem.types.hint' : 'mem.types.none')}</p>
   {:catch error}<Refusal problem={problemOf(error)} />{/await}
 </div>
 

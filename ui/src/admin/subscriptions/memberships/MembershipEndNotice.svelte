@@ -4,16 +4,16 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { readMembership } from '$admin/shared/subscriptions/read-memberships';
   import MembershipTicketList from './MembershipTicketList.svelte';
-  import { word } from 'texts:admin-memberships';
+  import { t } from 'texts:admin-memberships';
 
   let { id }: { id: string } = $props();
 </script>
 
 {#await readMembership(id) then { uses, renewed }}
-  {#if renewed}<p>{word('mem.moves')}</p>{/if}
+  {#if renewed}<p>{t('mem.moves')}</p>{/if}
   {#if uses.length}
     <div class="note warn">
-      <p>{word('mem.uses.stay')}</p>
+      <p>{t('mem.uses.stay')}</p>
       <MembershipTicketList {uses} />
     </div>
   {/if}

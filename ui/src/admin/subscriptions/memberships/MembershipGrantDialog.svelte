@@ -8,7 +8,7 @@
   import Field from '$admin/kit/Field.svelte';
   import { benefitsOf } from './benefit-text';
   import type { Scheme } from '$admin/shared/subscriptions/read-memberships';
-  import { word } from 'texts:admin-memberships';
+  import { t } from 'texts:admin-memberships';
 
   type Props = { customer: Customer; schemes: Scheme[]; ondone: () => unknown; onno: () => void };
   let { customer, schemes, ondone, onno }: Props = $props();
@@ -25,30 +25,30 @@
 </script>
 
 <ActionDialog
-  title={word('mem.grant.title', { name: customerName(customer) })}
-  does={word('mem.grant.do')}
+  title={t('mem.grant.title', { name: customerName(customer) })}
+  does={t('mem.grant.do')}
   request={body}
   run={grant}
   {onno}
 >
   <label class="field">
-    <span>{word('mem.scheme')}</span>
+    <span>{t('mem.scheme')}</span>
     <select bind:value={id}>
       {#each schemes as one (one.id)}<option value={one.id}>{one.name}</option>{/each}
     </select>
     {#if scheme}<span class="hint">{benefitsOf(scheme)}</span>{/if}
   </label>
   <Field
-    label={word('mem.last_day')}
+    label={t('mem.last_day')}
     optional
-    hint={word('mem.grant.months', { n: scheme?.months ?? 12 })}
+    hint={t('mem.grant.months', { n: scheme?.months ?? 12 })}
     type="date"
     min={until}
     max="9999-12-31"
     bind:value={day}
   />
   <p>
-    {until ? word('mem.grant.after', { day: calendarDay(until) }) : word('mem.grant.now')}
-    {#if customer.emails.length}{word('mem.grant.card')}{/if}
+    {until ? t('mem.grant.after', { day: calendarDay(until) }) : t('mem.grant.now')}
+    {#if customer.emails.length}{t('mem.grant.card')}{/if}
   </p>
 </ActionDialog>

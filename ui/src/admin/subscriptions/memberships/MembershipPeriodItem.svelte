@@ -13,9 +13,14 @@
   import { may } from '$admin/shared/session/session.svelte';
   import MembershipEndNotice from './MembershipEndNotice.svelte';
   import PrintedMemberCard from './PrintedMemberCard.svelte';
-  import { changeMembership, type Membership, pathOf, readMembership } from '$admin/shared/subscriptions/read-memberships';
+  import {
+    changeMembership,
+    type Membership,
+    pathOf,
+    readMembership,
+  } from '$admin/shared/subscriptions/read-memberships';
   import MembershipTicketList from './MembershipTicketList.svelte';
-  import { word } from 'texts:admin-memberships';
+  import { t } from 'texts:admin-memberships';
 
   /** On its order's page it links to the member, and elsewhere to the order. */
   type Props = { membership: Membership; isOnOrder?: boolean; giftUrl?: string | null; onchange: () => unknown };
@@ -42,40 +47,40 @@
     const layout = printer();
     // A list of memberships comes without their QR codes.
     await printOut(
-      PrintedCard,
+      PrintedMemberCard,
       { membership: await readMembership(id) },
       { ...layout, paper: layout.paper === 'roll' ? 'roll' : 'a4' },
     );
   }
 </script>
 
-{#snippet action(text: Parameters<typeof word>[0], onclick: () => unknown)}
-  <button type="button" disabled={work.busy} {onclick}>{word(text)}</button>
+{#snippet action(text: Parameters<typeof t>[0], onclick: () => unknown)}
+  <button type="button" disabled={work.busy} {onclick}>{t(text)}</button>
 {/snippet}
 {#snippet refusal()}{#if work.problem}<Refusal problem={work.problem} />{/if}{/snippet}
 
 <div class="period" data-membership={is}>
   <div class="row">
     <strong>{membership.scheme_name}</strong>
-    <span class="tag" class:ok={is === 'active'} class:warn={is === 'pending'}>{word(`mem.state.${is}`)}</span>
+    <span class="tag" class:ok={is === 'active'} class:warn={is === 'pending'}>{t(`mem.state.${is}`)}</span>
     {#if isRunning && membership.cancelled && until}
-      <span class="tag warn"><Filled text={word('mem.cancelled')} day={calendarDay(until)} /></span>
+      <span class="tag warn"><Filled text={t('mem.cancelled')} day={calendarDay(until)} /></span>
     {/if}
     {#if starts && until}<Exact text="{calendarDay(starts)} – {calendarDay(until)}" />{/if}
-    {#if number}<span class="dim">{word('mem.number')} <Exact text={number} /></span>{/if}
+    {#if number}<span class="dim">{t('mem.number')} <Exact text={number} /></span>{/if}
     {#if isOnOrder}
-      {#if customer && may('sell')}<a href="/admin/customer/{customer}">{membership.name || word('mem.member')}</a>{/if}
-    {:else if order}<a href="/admin/order/{order}">{word('mem.order')}</a>
+      {#if customer && may('sell')}<a href="/admin/customer/{customer}">{membership.name || t('mem.member')}</a>{/if}
+    {:else if order}<a href="/admin/order/{order}">{t('mem.order')}</a>
     {:else}<span class="dim">
-        {word(membership.origin === 'import' ? 'mem.origin.import' : 'mem.origin.staff')}
+        {t(membership.origin === 'import' ? 'mem.origin.import' : 'mem.origin.staff')}
       </span>{/if}
   </div>
   {#if is === 'gift' && giftUrl}<p class="small">
-      {word('mem.gift.link')} <a href={giftUrl} target="_blank">{giftUrl}</a>
+      {t('mem.gift.link')} <a href={giftUrl} target="_blank">{giftUrl}</a>
     </p>{/if}
   {#if uses.length}
     <details>
-      <summary>{word('mem.uses', { n: uses.reduce((n, use) => n + use.tickets, 0) })}</summary>
+      <summary>{t('mem.uses', { n: uses.reduce((n, use) => n + use.tickets, 0) })}</summary>
       <MembershipTicketList {uses} />
     </details>
   {/if}
@@ -89,45 +94,45 @@
       {#if is === 'gift'}{@render action('mem.activate', () => (asks = 'member'))}
       {:else if isRunning}{@render action('mem.end', () => (asks = 'end'))}
       {:else if is === 'ended'}{@render action('mem.end.undo', () => work.do(() => change({ ended: false })))}{/if}
-      <span role="status">{isSent ? word('mem.card.sent') : ''}</span>
+      <span role="status">{isSent ? t('mem.card.sent') : ''}</span>
     </div>
   {/if}
   {#if !asks}{@render refusal()}{/if}
 </div>
 {#if asks === 'day'}
   <Confirm
-    title={word('mem.day')}
-    does={word('mem.day.do')}
+    title={t('mem.day')}
+    does={t('mem.day.do')}
     busy={work.busy}
     onyes={() => work.do(() => change({ valid_until: day }))}
     onno={close}
   >
     <label class="field">
-      <span>{word('mem.last_day')}</span>
+      <span>{t('mem.last_day')}</span>
       <input type="date" required min={starts} max="9999-12-31" bind:value={day} />
-      <span class="hint">{word('mem.day.hint', { day: calendarDay(until ?? '') })}</span>
+      <span class="hint">{t('mem.day.hint', { day: calendarDay(until ?? '') })}</span>
     </label>
-    {#if membership.renewed}<p>{word('mem.moves')}</p>{/if}
+    {#if membership.renewed}<p>{t('mem.moves')}</p>{/if}
     {@render refusal()}
   </Confirm>
 {:else if asks === 'end'}
   <Confirm
-    title={word('mem.end.sure', { name: membership.scheme_name })}
-    does={word('mem.end.do')}
+    title={t('mem.end.sure', { name: membership.scheme_name })}
+    does={t('mem.end.do')}
     grave
     busy={work.busy}
     onyes={() => work.do(() => change({ ended: true }))}
     onno={close}
   >
-    <p>{word('mem.end.more')}{order ? ` ${word('mem.end.paid')}` : ''}</p>
+    <p>{t('mem.end.more')}{order ? ` ${t('mem.end.paid')}` : ''}</p>
     <MembershipEndNotice {id} />
     {@render refusal()}
   </Confirm>
 {:else if asks === 'member'}
   <CustomerChooseDialog
-    title={word('mem.activate')}
-    does={word('mem.activate.do')}
-    hint={word('mem.activate.hint')}
+    title={t('mem.activate')}
+    does={t('mem.activate.do')}
+    hint={t('mem.activate.hint')}
     onchosen={(one) => change({ customer: one.id })}
     onno={close}
   />

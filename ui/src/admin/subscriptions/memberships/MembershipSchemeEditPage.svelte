@@ -8,7 +8,6 @@
   import Amount from '$admin/kit/money/Amount.svelte';
   import { shared } from '$admin/kit/money/words';
   import EventChecklist from '$admin/catalogue/extras/EventChecklist.svelte';
-  import { word as setup } from 'texts:admin-extras';
   import { isUnratedScheme } from '$admin/catalogue/extras/missing-vat-rate';
   import Head from '$admin/shared/navigation/Head.svelte';
   import Field from '$admin/kit/Field.svelte';
@@ -19,7 +18,7 @@
   import { benefitsOf } from './benefit-text';
   import HiddenTicketTypePicker from './HiddenTicketTypePicker.svelte';
   import { DISCOUNTS, type Draft, draftOf, emptyDraft, type Fault, hasAllowance, readDraft } from './scheme';
-  import { word } from 'texts:admin-memberships';
+  import { t } from 'texts:admin-extras+admin-memberships';
 
   let { id }: { id: string } = $props();
   const isNew = $derived(id === 'new');
@@ -63,16 +62,13 @@
   }
 </script>
 
-<Head
-  title={isNew ? word('mem.new') : savedName || '…'}
-  back={{ href: '/admin/memberships', name: word('mem.memberships') }}
->
+<Head title={isNew ? t('mem.new') : savedName || '…'} back={{ href: '/admin/memberships', name: t('mem.memberships') }}>
   <button class="button main" form="scheme" disabled={work.busy || !draft}>{shared('books.save')}</button>
 </Head>
 {#if work.problem?.code === 'precondition-failed'}
   <div class="note warn row" role="alert">
-    <p>{word('mem.changed')}</p>
-    <button class="button push" type="button" onclick={load}>{setup('setup.changed.load')}</button>
+    <p>{t('mem.changed')}</p>
+    <button class="button push" type="button" onclick={load}>{t('setup.changed.load')}</button>
   </div>
 {:else if work.problem}<Refusal problem={work.problem} retry={draft ? undefined : load} />{/if}
 {#if draft}
@@ -82,93 +78,93 @@
       <div class="slip stack">
         <div class="fields">
           <Field
-            label={setup('setup.name')}
+            label={t('setup.name')}
             maxlength={200}
-            wrong={wrong('name', setup('setup.name.needed'))}
+            wrong={wrong('name', t('setup.name.needed'))}
             bind:value={draft.name}
           />
           <Field
-            label={word('mem.months')}
+            label={t('mem.months')}
             inputmode="numeric"
-            hint={word('mem.months.hint')}
-            wrong={wrong('months', word('mem.whole', { max: MEMBERSHIP_MONTHS_MAX }))}
+            hint={t('mem.months.hint')}
+            wrong={wrong('months', t('mem.whole', { max: MEMBERSHIP_MONTHS_MAX }))}
             bind:value={draft.months}
           />
         </div>
         <Field
-          label={setup('setup.description')}
+          label={t('setup.description')}
           maxlength={500}
-          hint={word('mem.description.hint')}
+          hint={t('mem.description.hint')}
           bind:value={draft.description}
         />
       </div>
       <section class="slip stack">
-        <h2>{word('mem.joining')}</h2>
+        <h2>{t('mem.joining')}</h2>
         <div>
           <label class="check">
-            <input type="radio" name="sold" value={true} bind:group={draft.isSold} />{word('mem.sold')}
+            <input type="radio" name="sold" value={true} bind:group={draft.isSold} />{t('mem.sold')}
           </label>
           <label class="check">
-            <input type="radio" name="sold" value={false} bind:group={draft.isSold} />{word('mem.granted')}
+            <input type="radio" name="sold" value={false} bind:group={draft.isSold} />{t('mem.granted')}
           </label>
         </div>
         <div class="fields">
           {#if draft.isSold}
             <Amount
-              label={setup('setup.extra.price')}
+              label={t('setup.extra.price')}
               {currency}
-              hint={setup(isNew ? 'setup.extra.price.hint' : 'setup.extra.price.later')}
-              wrong={wrong('price', setup('setup.extra.price.needed'))}
+              hint={t(isNew ? 'setup.extra.price.hint' : 'setup.extra.price.later')}
+              wrong={wrong('price', t('setup.extra.price.needed'))}
               bind:text={draft.price}
             />
             <Field
-              label={setup('setup.extra.vat')}
+              label={t('setup.extra.vat')}
               inputmode="decimal"
-              hint={word('mem.vat.hint')}
-              wrong={wrong('vat', setup('setup.extra.vat.wrong'))}
+              hint={t('mem.vat.hint')}
+              wrong={wrong('vat', t('setup.extra.vat.wrong'))}
               bind:value={draft.vat}
             />
           {/if}
           {#if draft.isSold || discount === 'amount' || discount === 'fixed'}
             <label class="field">
-              <span>{setup('setup.extra.currency')}</span>
+              <span>{t('setup.extra.currency')}</span>
               <select bind:value={draft.currency}>
                 {#each currencies(currency) as { code, name } (code)}<option value={code}>
                     {code} · {name}
                   </option>{/each}
               </select>
-              <span class="hint">{setup('setup.extra.currency.hint')}</span>
+              <span class="hint">{t('setup.extra.currency.hint')}</span>
             </label>
           {/if}
         </div>
         {#if draft.isSold}
           <div>
-            <label class="check"><input type="checkbox" bind:checked={draft.isOffered} />{word('mem.offered')}</label>
-            <p class="small dim">{word('mem.offered.hint')}</p>
+            <label class="check"><input type="checkbox" bind:checked={draft.isOffered} />{t('mem.offered')}</label>
+            <p class="small dim">{t('mem.offered.hint')}</p>
           </div>
         {/if}
       </section>
       <section class="slip stack">
-        <h2>{word('mem.benefits')}</h2>
+        <h2>{t('mem.benefits')}</h2>
         <div class="fields">
           <label class="field">
-            <span>{word('mem.discount')}</span>
+            <span>{t('mem.discount')}</span>
             <select bind:value={draft.discount}>
-              {#each DISCOUNTS as kind (kind)}<option value={kind}>{word(`mem.discount.${kind}`)}</option>{/each}
+              {#each DISCOUNTS as kind (kind)}<option value={kind}>{t(`mem.discount.${kind}`)}</option>{/each}
             </select>
           </label>
           {#if discount === 'percent'}
             <Field
-              label={word('mem.value.percent')}
+              label={t('mem.value.percent')}
               inputmode="decimal"
-              wrong={wrong('value', word('mem.value.percent.wrong'))}
+              wrong={wrong('value', t('mem.value.percent.wrong'))}
               bind:value={draft.value}
             />
           {:else if discount !== 'none'}
             <Amount
-              label={word(`mem.value.${discount}`)}
+              label={t(`mem.value.${discount}`)}
               {currency}
-              wrong={wrong('value', word('mem.value.wrong'))}
+              wrong={wrong('value', t('mem.value.wrong'))}
               bind:text={draft.value}
             />
           {/if}
@@ -176,32 +172,32 @@
         <HiddenTicketTypePicker bind:chosen={draft.types} />
         {#if hasAllowance(draft)}
           <Field
-            label={word('mem.tickets')}
+            label={t('mem.tickets')}
             inputmode="numeric"
-            hint={word('mem.tickets.hint')}
-            wrong={wrong('tickets', word('mem.whole', { max: PLACES_PER_ORDER_MAX }))}
+            hint={t('mem.tickets.hint')}
+            wrong={wrong('tickets', t('mem.whole', { max: PLACES_PER_ORDER_MAX }))}
             bind:value={draft.tickets}
           />
         {/if}
         <div>
-          <label class="check"><input type="checkbox" bind:checked={draft.waivesFees} />{word('mem.no_fees')}</label>
+          <label class="check"><input type="checkbox" bind:checked={draft.waivesFees} />{t('mem.no_fees')}</label>
           <label class="check">
-            <input type="checkbox" bind:checked={draft.hasCompanion} />{word('mem.companion')}
+            <input type="checkbox" bind:checked={draft.hasCompanion} />{t('mem.companion')}
           </label>
-          <p class="small dim">{word('mem.companion.hint')}</p>
+          <p class="small dim">{t('mem.companion.hint')}</p>
         </div>
       </section>
     </div>
     <div class="stack">
       <section class="slip stack">
-        <h2>{word('mem.summary')}</h2>
+        <h2>{t('mem.summary')}</h2>
         <p data-benefits>{benefitsOf(readDraft(draft).body)}</p>
-        <p class="small dim">{word(isNew ? 'mem.summary.new' : 'mem.summary.later')}</p>
+        <p class="small dim">{t(isNew ? 'mem.summary.new' : 'mem.summary.later')}</p>
       </section>
       {#if discount !== 'none'}
         <EventChecklist
-          title={word('mem.excluded')}
-          status={excluded.length ? word('mem.gets.except', { n: excluded.length }) : word('mem.excluded.none')}
+          title={t('mem.excluded')}
+          status={excluded.length ? t('mem.gets.except', { n: excluded.length }) : t('mem.excluded.none')}
           events={catalogue.events}
           bind:chosen={draft.excluded}
         />

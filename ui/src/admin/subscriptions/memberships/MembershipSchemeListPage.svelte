@@ -10,7 +10,7 @@
   import { organization } from '$admin/shared/session/session.svelte';
   import { benefitsOf, termsOf } from './benefit-text';
   import { readSchemes, type Scheme } from '$admin/shared/subscriptions/read-memberships';
-  import { word } from 'texts:admin-memberships';
+  import { t } from 'texts:admin-memberships';
 
   const [work, saving] = [new Work(), new Work()];
   const joinUrl = `${location.origin}/join?of=${organization()}`;
@@ -25,13 +25,13 @@
 {#snippet count(key: 'mem.count' | 'mem.count.lapsing', filters: Record<string, string>)}
   {#await countOf(filters).catch(() => undefined) then n}
     {#if n !== undefined && (n || key === 'mem.count')}
-      <a href={listAddress(filters)}>{word(key, { n, days: LAPSING_DAYS })}</a>
+      <a href={listAddress(filters)}>{t(key, { n, days: LAPSING_DAYS })}</a>
     {/if}
   {/await}
 {/snippet}
 
-<Head title={word('mem.memberships')}>
-  <a class="button main" href="/admin/memberships/new">{word('mem.new')}</a>
+<Head title={t('mem.memberships')}>
+  <a class="button main" href="/admin/memberships/new">{t('mem.new')}</a>
 </Head>
 {#if saving.problem}<Refusal problem={saving.problem} />{/if}
 {#if work.problem}<Refusal problem={work.problem} retry={load} />
@@ -41,25 +41,25 @@
       <section class="slip stack" data-scheme={scheme.name}>
         <div class="row">
           <h2>{scheme.name}</h2>
-          {#if scheme.price && !scheme.offered}<span class="tag">{word('mem.off')}</span>{/if}
-          {#if isUnratedScheme(scheme)}<span class="tag warn">{word('mem.vat.none')}</span>{/if}
+          {#if scheme.price && !scheme.offered}<span class="tag">{t('mem.off')}</span>{/if}
+          {#if isUnratedScheme(scheme)}<span class="tag warn">{t('mem.vat.none')}</span>{/if}
           <span class="dim">{termsOf(scheme)}</span>
           <span class="row push">
             <a
               class="button"
               href="/admin/memberships/{scheme.id}?view=import"
-              aria-label="{word('mem.import')}: {scheme.name}"
+              aria-label="{t('mem.import')}: {scheme.name}"
             >
-              {word('mem.import')}
+              {t('mem.import')}
             </a>
             <ListExportButton
               path="/api/v1/membership-schemes/{scheme.id}/members.csv"
-              label={word('mem.export')}
-              aria-label="{word('mem.export')}: {scheme.name}"
+              label={t('mem.export')}
+              aria-label="{t('mem.export')}: {scheme.name}"
               work={saving}
             />
-            <a class="button" href="/admin/memberships/{scheme.id}" aria-label="{word('mem.edit')}: {scheme.name}">
-              {word('mem.edit')}
+            <a class="button" href="/admin/memberships/{scheme.id}" aria-label="{t('mem.edit')}: {scheme.name}">
+              {t('mem.edit')}
             </a>
           </span>
         </div>
@@ -71,14 +71,14 @@
       </section>
     {/each}
     {#if schemes.some(({ price, offered }) => price && offered)}
-      <p>{word('mem.join')} <a href={joinUrl} target="_blank" data-join-link>{joinUrl}</a></p>
+      <p>{t('mem.join')} <a href={joinUrl} target="_blank" data-join-link>{joinUrl}</a></p>
     {/if}
-    <p class="dim">{word('mem.presales')}</p>
+    <p class="dim">{t('mem.presales')}</p>
   </div>
 {:else if schemes}
   <div class="card empty">
-    <h2>{word('mem.none')}</h2>
-    <p>{word('mem.none.more')}</p>
+    <h2>{t('mem.none')}</h2>
+    <p>{t('mem.none.more')}</p>
   </div>
 {:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
 

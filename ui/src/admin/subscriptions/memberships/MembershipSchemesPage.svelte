@@ -9,5 +9,7 @@
 </script>
 
 {#if id && isImport}
-  {#await import('$admin/subscriptions/member-import/MemberImportPage.svelte') then { default: Import }}<Import {id} />{/await}
+  {#await import('$admin/subscriptions/member-import/MemberImportPage.svelte') then { default: Import }}<Import
+      {id}
+    />{/await}
 {:else if id}<MembershipSchemeEditPage {id} />{:else}<MembershipSchemeListPage />{/if}

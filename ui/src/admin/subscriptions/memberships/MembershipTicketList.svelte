@@ -3,14 +3,14 @@
   import Exact from '$lib/components/Exact.svelte';
   import { dateTime } from '$admin/kit/time/days';
   import type { Membership } from '$admin/shared/subscriptions/read-memberships';
-  import { word } from 'texts:admin-memberships';
+  import { t } from 'texts:admin-memberships';
 
   let { uses }: { uses: Membership['uses'] } = $props();
 </script>
 
 <ul data-uses>
   {#each uses as { showtime, title, starts_at, zone, tickets } (showtime)}
-    <li>{title}, <Exact text={dateTime(starts_at, zone)} />: {word('mem.tickets.n', { n: tickets })}</li>
+    <li>{title}, <Exact text={dateTime(starts_at, zone)} />: {t('mem.tickets.n', { n: tickets })}</li>
   {/each}
 </ul>
 

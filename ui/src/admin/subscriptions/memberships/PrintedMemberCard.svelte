@@ -4,7 +4,7 @@
   import { calendarDay } from '$admin/kit/money/format';
   import { organizationName } from '$admin/shared/books/organization';
   import type { Membership } from '$admin/shared/subscriptions/read-memberships';
-  import { word } from 'texts:admin-memberships';
+  import { t } from 'texts:admin-memberships';
 
   let { membership }: { membership: Membership } = $props();
 </script>
@@ -16,7 +16,7 @@
     <div>
       <div>{membership.name}</div>
       <div class="number">{membership.number}</div>
-      <div>{word('mem.card.until', { day: calendarDay(membership.valid_until ?? '') })}</div>
+      <div>{t('mem.card.until', { day: calendarDay(membership.valid_until ?? '') })}</div>
     </div>
     {#if membership.qr_svg}<img src={asAddress(membership.qr_svg)} alt="" />{/if}
   </div>

@@ -4,7 +4,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import { seatsIn } from '$admin/shared/desk/places';
   import { startOf } from '$admin/shared/subscriptions/subscription';
-  import { word } from 'texts:admin-subscriptions';
+  import { t } from 'texts:admin-subscriptions';
 
   let { held }: { held: NonNullable<Schemas['Hold']['package']> } = $props();
   const dates = $derived(held.dates.filter(({ places }) => places.some(({ substitute }) => substitute)));
@@ -12,7 +12,7 @@
 
 {#if dates.length}
   <div class="note warn" role="status" data-substitutes>
-    <p><strong>{word('subs.substitutes', { n: dates.length })}</strong></p>
+    <p><strong>{t('subs.substitutes', { n: dates.length })}</strong></p>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <ul class="plain small" tabindex={dates.length > 2 ? 0 : undefined}>
       {#each dates as one (one.showtime)}

@@ -1,9 +1,8 @@
 <!-- The performances of a subscription. -->
 <script lang="ts">
   import Exact from '$lib/components/Exact.svelte';
-  import { say } from '$lib/i18n/words.svelte';
   import { startOf, type Subscription } from '$admin/shared/subscriptions/subscription';
-  import { word } from 'texts:admin-subscriptions';
+  import { t } from 'texts:admin-subscriptions';
 
   let { dates }: { dates: Subscription['dates'] } = $props();
   const SHOWN = 8;
@@ -18,7 +17,7 @@
 </script>
 
 <section class="card">
-  <header><h2>{word('subs.performances', { n: dates.length })}</h2></header>
+  <header><h2>{t('subs.performances', { n: dates.length })}</h2></header>
   <ul class="plain todo">
     {#each showsAll ? dates : dates.slice(first, first + SHOWN) as one (one.showtime)}
       <li>
@@ -27,13 +26,13 @@
           <span class="small dim"><Exact text={startOf(one)} />{one.other_venue ? ` · ${one.venue_name}` : ''}</span>
         </div>
         {#if one.status !== 'included'}<span class="tag push" class:warn={one.status !== 'past'}>
-            {word(`subs.date.${one.status}`)}
+            {t(`subs.date.${one.status}`)}
           </span>{/if}
       </li>
     {/each}
   </ul>
   {#if dates.length > SHOWN && !showsAll}
-    <footer><button class="button" type="button" onclick={() => (showsAll = true)}>{say('more')}</button></footer>
+    <footer><button class="button" type="button" onclick={() => (showsAll = true)}>{t('more')}</button></footer>
   {/if}
 </section>
 

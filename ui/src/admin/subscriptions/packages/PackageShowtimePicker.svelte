@@ -1,16 +1,14 @@
 <!-- Choosing a subscription's performances: narrow the programme down, then tick them one by one or all at once. -->
 <script lang="ts">
   import { date } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { ticks, toggled } from '$admin/catalogue/showtimes/slot-days';
   import { PACKAGE_SHOWTIMES_MAX } from '$admin/kit/limits';
   import type { Listed } from '$admin/shared/showtimes/programme';
   import { wallOf } from '$admin/kit/time/wall';
-  import { tell } from 'texts:admin';
   import { DATES_MIN } from './subscription-form';
   import { startOf } from '$admin/shared/subscriptions/subscription';
-  import { word } from 'texts:admin-subscriptions';
+  import { t } from 'texts:admin+admin-subscriptions';
 
   let { dates, chosen = $bindable() }: { dates: Listed[]; chosen: string[] } = $props();
   const PAGE = 100;
@@ -50,47 +48,47 @@
 
 <section class="card" id="subs-dates">
   <header>
-    <h2>{word('subs.dates')}</h2>
+    <h2>{t('subs.dates')}</h2>
     <span role="status" class={chosen.length > PACKAGE_SHOWTIMES_MAX ? 'bad' : 'dim'}>
-      {word('subs.chosen', { n: chosen.length, min: DATES_MIN, max: PACKAGE_SHOWTIMES_MAX })}
+      {t('subs.chosen', { n: chosen.length, min: DATES_MIN, max: PACKAGE_SHOWTIMES_MAX })}
     </span>
-    <label class="check push"><input type="checkbox" bind:checked={filter.isChosen} />{word('subs.chosen.only')}</label>
+    <label class="check push"><input type="checkbox" bind:checked={filter.isChosen} />{t('subs.chosen.only')}</label>
   </header>
   <fieldset class="in fields" disabled={filter.isChosen}>
     <label class="field">
-      <span>{word('subs.event')}</span>
+      <span>{t('subs.event')}</span>
       <select bind:value={filter.event}>
-        <option value="">{word('subs.any')}</option>
+        <option value="">{t('subs.any')}</option>
         {#each events as [id, title] (id)}<option value={id}>{title}</option>{/each}
       </select>
     </label>
     <label class="field">
-      <span>{word('subs.weekday')}</span>
+      <span>{t('subs.weekday')}</span>
       <select bind:value={filter.weekday}>
-        <option value="">{word('subs.any')}</option>
+        <option value="">{t('subs.any')}</option>
         {#each WEEK as day (day)}<option value={weekdayOf(day)}>{date(day, 'UTC', { weekday: 'long' })}</option>{/each}
       </select>
     </label>
     {#if venues.length > 1}
       <label class="field">
-        <span>{word('subs.venue')}</span>
+        <span>{t('subs.venue')}</span>
         <select bind:value={filter.venue}>
-          <option value="">{word('subs.any')}</option>
+          <option value="">{t('subs.any')}</option>
           {#each venues as [name] (name)}<option>{name}</option>{/each}
         </select>
       </label>
     {/if}
     <label class="field">
-      <span>{word('subs.from')}</span><input type="date" max="9999-12-31" bind:value={filter.from} />
+      <span>{t('subs.from')}</span><input type="date" max="9999-12-31" bind:value={filter.from} />
     </label>
     <label class="field">
-      <span>{word('subs.until')}</span><input type="date" max="9999-12-31" bind:value={filter.until} />
+      <span>{t('subs.until')}</span><input type="date" max="9999-12-31" bind:value={filter.until} />
     </label>
   </fieldset>
   {#if found.length}
     <label class="check all">
       <input type="checkbox" {...ticks(ticked, ids)} onchange={() => toggle(ids)} />
-      <strong>{word('subs.choose_all', { n: found.length })}</strong>
+      <strong>{t('subs.choose_all', { n: found.length })}</strong>
     </label>
     <ul class="plain">
       {#each found.slice(0, most) as one (one.id)}
@@ -102,20 +100,20 @@
               {one.title}
               {#if venues.length > 1}<span class="dim">· {one.venue_name}</span>{/if}
               {#if one.state === 'draft' || one.event_state === 'draft'}<span class="tag warn">
-                  {tell('state.draft')}
+                  {t('state.draft')}
                 </span>
               {:else if one.state === 'cancelled' || one.state === 'postponed'}<span class="tag warn">
-                  {tell(`state.${one.state}`)}
+                  {t(`state.${one.state}`)}
                 </span>{/if}
             </span>
           </label>
         </li>
       {/each}
       {#if found.length > most}<li>
-          <button class="button quiet" type="button" onclick={() => (most += PAGE)}>{say('more')}</button>
+          <button class="button quiet" type="button" onclick={() => (most += PAGE)}>{t('more')}</button>
         </li>{/if}
     </ul>
-  {:else}<footer class="dim">{word(dates.length ? 'subs.dates.none_found' : 'subs.dates.none')}</footer>{/if}
+  {:else}<footer class="dim">{t(dates.length ? 'subs.dates.none_found' : 'subs.dates.none')}</footer>{/if}
 </section>
 
 <style>

@@ -1,7 +1,6 @@
 <!-- The season tickets of an order or a customer: printing and replacing cards, ending one, and taking back a ticket that was passed on. -->
 <script lang="ts">
   import { client, given } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { Work } from '$lib/components/work.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
@@ -12,7 +11,7 @@
   import { saveCard } from './cards';
   import { priceName, readSeasonTickets, type SeasonTicket, startOf } from '$admin/shared/subscriptions/subscription';
   import SeasonTicketStateBadge from './SeasonTicketStateBadge.svelte';
-  import { word } from 'texts:admin-subscriptions';
+  import { t } from 'texts:admin-subscriptions';
 
   type Evening = SeasonTicket['evenings'][number];
   type Question = { ticket: SeasonTicket } & (
@@ -47,7 +46,7 @@
     await work.do(() => send(question));
     asks = undefined;
     if (!work.problem) {
-      done = word(`subs.done.${question.kind}`);
+      done = t(`subs.done.${question.kind}`);
       if (question.kind === 'card') await print(question.ticket);
     }
     await onchange();
@@ -58,7 +57,7 @@
 {#if tickets.length}
   <section class="card" data-season-tickets>
     <header>
-      <h2>{word('subs.tickets.n', { n: tickets.length })}</h2>
+      <h2>{t('subs.tickets.n', { n: tickets.length })}</h2>
       <span role="status">{done}</span>
     </header>
     {#if work.problem}<div class="in"><Refusal problem={work.problem} /></div>{/if}
@@ -71,11 +70,11 @@
             <SeasonTicketStateBadge state={ticket.state} /><br />
             <strong><Exact text={ticket.label} /></strong> <span class="dim">· {priceName(ticket)}</span>
             <div class="small dim">
-              {word('subs.to_come', {
+              {t('subs.to_come', {
                 n: evenings.filter(({ status }) => status === 'upcoming').length,
                 all: evenings.length,
               })}
-              {#if exchanges}· {word('subs.exchanges.used', { used: exchanges.used, max: exchanges.max })}{/if}
+              {#if exchanges}· {t('subs.exchanges.used', { used: exchanges.used, max: exchanges.max })}{/if}
               {#if 'customer' in of}· <a href="/admin/order/{ticket.order}">
                   <Exact text={ticket.booking_reference} />
                 </a>{/if}
@@ -85,7 +84,7 @@
             {@const next = ticket.state === 'ended' ? 'active' : 'ended'}
             <div class="row">
               <button class="button" type="button" aria-describedby="season-{id}" onclick={() => print(ticket)}>
-                {word('subs.print')}
+                {t('subs.print')}
               </button>
               <button
                 class="button"
@@ -93,7 +92,7 @@
                 aria-describedby="season-{id}"
                 onclick={() => (asks = { ticket, kind: 'card' })}
               >
-                {word('subs.ask.card')}
+                {t('subs.ask.card')}
               </button>
               <button
                 class="button"
@@ -101,14 +100,14 @@
                 aria-describedby="season-{id}"
                 onclick={() => (asks = { ticket, kind: next })}
               >
-                {word(`subs.ask.${next}`)}
+                {t(`subs.ask.${next}`)}
               </button>
             </div>
           {/if}
           {#each evenings.filter(({ status, starts_at }) => status === 'passed_on' && Date.parse(starts_at) > Date.now() - OVER_MS) as evening (evening.ticket)}
             <div class="row passed">
               <span class="what" id="passed-{evening.ticket}">
-                {evening.title}, <Exact text={startOf(evening)} />: {word('subs.passed_on', {
+                {evening.title}, <Exact text={startOf(evening)} />: {t('subs.passed_on', {
                   name: evening.holder?.name ?? '',
                 })}
               </span>
@@ -118,7 +117,7 @@
                   aria-describedby="passed-{evening.ticket}"
                   onclick={() => (asks = { ticket, kind: 'back', evening })}
                 >
-                  {word('subs.ask.back')}
+                  {t('subs.ask.back')}
                 </button>{/if}
             </div>
           {/each}
@@ -126,7 +125,7 @@
       {/each}
     </ul>
     {#if tickets.length > SHOWN && !showsAll}<footer>
-        <button class="button" type="button" onclick={() => (showsAll = true)}>{say('more')}</button>
+        <button class="button" type="button" onclick={() => (showsAll = true)}>{t('more')}</button>
       </footer>{/if}
   </section>
 {/if}
@@ -134,8 +133,8 @@
   {@const question = asks}
   {@const { kind, ticket } = question}
   <Confirm
-    title={word(`subs.sure.${kind}`)}
-    does={word(`subs.do.${kind}`)}
+    title={t(`subs.sure.${kind}`)}
+    does={t(`subs.do.${kind}`)}
     grave={kind === 'ended'}
     busy={work.busy}
     onyes={() => confirm(question)}
@@ -148,7 +147,7 @@
         />{:else}{ticket.package_name}{/if}
     </p>
     <p>
-      {word(`subs.sure.${kind}.more`, { name: question.kind === 'back' ? (question.evening.holder?.name ?? '') : '' })}
+      {t(`subs.sure.${kind}.more`, { name: question.kind === 'back' ? (question.evening.holder?.name ?? '') : '' })}
     </p>
   </Confirm>
 {/if}

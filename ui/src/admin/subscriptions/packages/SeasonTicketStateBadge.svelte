@@ -1,9 +1,9 @@
 <!-- The state of a season ticket, as a tag. -->
 <script lang="ts">
   import type { SeasonTicket } from '$admin/shared/subscriptions/subscription';
-  import { word } from 'texts:admin-subscriptions';
+  import { t } from 'texts:admin-subscriptions';
 
   let { state }: { state: SeasonTicket['state'] } = $props();
 </script>
 
-<span class="tag" class:ok={state === 'active'} class:warn={state === 'pending'}>{word(`subs.ticket.${state}`)}</span>
+<span class="tag" class:ok={state === 'active'} class:warn={state === 'pending'}>{t(`subs.ticket.${state}`)}</span>

@@ -7,7 +7,7 @@
   import { may } from '$admin/shared/session/session.svelte';
   import { priceName, type SeasonTicket } from '$admin/shared/subscriptions/subscription';
   import SeasonTicketStateBadge from './SeasonTicketStateBadge.svelte';
-  import { word } from 'texts:admin-subscriptions';
+  import { t } from 'texts:admin-subscriptions';
 
   let { tickets }: { tickets: SeasonTicket[] } = $props();
   const PAGE = 50;
@@ -22,15 +22,15 @@
       class="input"
       type="search"
       autocomplete="off"
-      aria-label={word('subs.find')}
-      placeholder={word('subs.find')}
+      aria-label={t('subs.find')}
+      placeholder={t('subs.find')}
       bind:value={search}
     />
   </div>
   <DataTable
-    columns={[word('subs.subscriber'), word('subs.seat'), word('subs.band'), word('subs.state'), word('subs.order')]}
+    columns={[t('subs.subscriber'), t('subs.seat'), t('subs.band'), t('subs.state'), t('subs.order')]}
     rows={found}
-    empty={word('subs.find.none')}
+    empty={t('subs.find.none')}
     pageSize={PAGE}
   >
     {#snippet row(one)}
@@ -47,7 +47,7 @@
       </tr>
     {/snippet}
   </DataTable>
-{:else}<div class="in dim">{word('subs.tickets.none')}</div>{/if}
+{:else}<div class="in dim">{t('subs.tickets.none')}</div>{/if}
 
 <style>
   .filters input {

@@ -8,7 +8,7 @@
   import Head from '$admin/shared/navigation/Head.svelte';
   import { every, type Listed } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { tell } from 'texts:admin';
+  import { t } from 'texts:admin';
   import SubscriptionFormPage from './SubscriptionFormPage.svelte';
   import type { Subscription } from '$admin/shared/subscriptions/subscription';
 
@@ -37,7 +37,7 @@
 
 {#if loaded}<SubscriptionFormPage {...loaded} />
 {:else if work.problem}
-  <Head title={tell('nav.packages')} />
+  <Head title={t('nav.packages')} />
   <Refusal problem={work.problem} retry={load} />
 {:else}<div class="skeleton" aria-hidden="true">
     <div></div>

@@ -4,7 +4,6 @@
   import { client, given } from '$lib/api/client';
   import { Once } from '$lib/api/idempotency';
   import type { Problem } from '$lib/api/problem';
-  import { say } from '$lib/i18n/words.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { go } from '$lib/navigation/router.svelte';
   import ExchangeRuleFields from '$admin/catalogue/events/ExchangeRuleFields.svelte';
@@ -15,14 +14,23 @@
   import PresaleFields from '$admin/catalogue/presales/PresaleFields.svelte';
   import type { Listed } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { tell } from 'texts:admin';
   import PackageShowtimePicker from './PackageShowtimePicker.svelte';
   import PackageShowtimeList from './PackageShowtimeList.svelte';
-  import { bodyOf, carriedPrices, DATES_MIN, formAfter, formOf, type Gap, gapsOf, patchOf, rowsOf } from './subscription-form';
+  import {
+    bodyOf,
+    carriedPrices,
+    DATES_MIN,
+    formAfter,
+    formOf,
+    type Gap,
+    gapsOf,
+    patchOf,
+    rowsOf,
+  } from './subscription-form';
   import SubscriptionPriceTable from './SubscriptionPriceTable.svelte';
   import SubscriptionShareTable from './SubscriptionShareTable.svelte';
   import { changeSubscription, type Subscription } from '$admin/shared/subscriptions/subscription';
-  import { word } from 'texts:admin-subscriptions';
+  import { t } from 'texts:admin+admin-subscriptions';
 
   /** `last` is last season's subscription, from which a new one starts. */
   type Props = { saved: Subscription | undefined; last: Subscription | undefined; programme: Listed[] };
@@ -72,7 +80,7 @@
   const back = $derived(
     saved
       ? { href: `/admin/subscription/${saved.id}`, name: saved.name }
-      : { href: '/admin/subscriptions', name: tell('nav.packages') },
+      : { href: '/admin/subscriptions', name: t('nav.packages') },
   );
 
   /** As text, so that typing in fields which change no figure asks for nothing. */
@@ -107,21 +115,21 @@
   }
 </script>
 
-<Head title={word(saved ? 'subs.edit' : 'subs.new')} {back} />
+<Head title={t(saved ? 'subs.edit' : 'subs.new')} {back} />
 <form class="cols" novalidate onsubmit={save}>
   <div class="stack">
-    {#if last}<p class="note">{word('subs.after', { name: last.name })}</p>{/if}
+    {#if last}<p class="note">{t('subs.after', { name: last.name })}</p>{/if}
     <section class="slip stack" id="subs-details">
       <label class="field">
-        <span>{word('subs.name')}</span><input required maxlength="200" autocomplete="off" bind:value={form.name} />
+        <span>{t('subs.name')}</span><input required maxlength="200" autocomplete="off" bind:value={form.name} />
       </label>
       <label class="field">
-        <span>{word('subs.description')} <span class="dim">{say('optional')}</span></span>
+        <span>{t('subs.description')} <span class="dim">{t('optional')}</span></span>
         <textarea rows="3" maxlength="2000" bind:value={form.description}></textarea>
       </label>
     </section>
     {#if saved?.season_tickets}
-      <p class="note">{word('subs.fixed')}</p>
+      <p class="note">{t('subs.fixed')}</p>
       <PackageShowtimeList dates={saved.dates} />
     {:else}<PackageShowtimePicker dates={programme} bind:chosen={form.showtimes} />{/if}
     <SubscriptionPriceTable bind:form {rows} {dates} currency={currency ?? 'EUR'} {preview} />
@@ -132,30 +140,30 @@
       />{/if}
     <section class="card" id="subs-period">
       <header>
-        <h2>{word('subs.period')}</h2>
+        <h2>{t('subs.period')}</h2>
         <span class="dim">{zone.replaceAll('_', ' ')}</span>
       </header>
       <div class="in fields">
         <label class="field">
-          <span>{word('subs.opens')}</span>
+          <span>{t('subs.opens')}</span>
           <input type="datetime-local" max="9999-12-31T23:59" bind:value={form.from} />
-          <span class="hint">{word('subs.opens.hint')}</span>
+          <span class="hint">{t('subs.opens.hint')}</span>
         </label>
         <label class="field">
-          <span>{word('subs.ends')}</span>
+          <span>{t('subs.ends')}</span>
           <input
             type="datetime-local"
             max="9999-12-31T23:59"
             aria-invalid={gaps.includes('period')}
             bind:value={form.until}
           />
-          <span class="hint">{word('subs.ends.hint')}</span>
+          <span class="hint">{t('subs.ends.hint')}</span>
         </label>
       </div>
       <div class="in" id="subs-presales"><PresaleFields bind:rows={form.presales} /></div>
     </section>
     <section class="card" id="subs-changes">
-      <header><h2>{word('subs.changes')}</h2></header>
+      <header><h2>{t('subs.changes')}</h2></header>
       <div class="in stack">
         <div>
           <label class="check">
@@ -165,43 +173,43 @@
                 () => !!form.exchanges,
                 (isOn) => (form.exchanges = isOn ? { ...USUAL_EXCHANGES, any_event: true } : null)
               }
-            />{word('subs.exchanges')}
+            />{t('subs.exchanges')}
           </label>
-          <div class="small dim">{word('subs.exchanges.hint')}</div>
+          <div class="small dim">{t('subs.exchanges.hint')}</div>
         </div>
         {#if form.exchanges}
           <ExchangeRuleFields
             bind:rule={form.exchanges}
             {currency}
             {wrongCount}
-            labels={{ max: word('subs.exchanges.max'), free: word('subs.exchanges.free') }}
+            labels={{ max: t('subs.exchanges.max'), free: t('subs.exchanges.free') }}
             keepsDifference
           />
         {/if}
         <div>
-          <label class="check"><input type="checkbox" bind:checked={form.resale} />{word('subs.resale')}</label>
-          <div class="small dim">{word('subs.resale.hint')}</div>
+          <label class="check"><input type="checkbox" bind:checked={form.resale} />{t('subs.resale')}</label>
+          <div class="small dim">{t('subs.resale.hint')}</div>
         </div>
       </div>
     </section>
     <section class="card">
-      <header><h2>{word('subs.renewal')}</h2></header>
+      <header><h2>{t('subs.renewal')}</h2></header>
       <div class="in">
         <label class="check">
-          <input type="checkbox" disabled={isRenewalOpen} bind:checked={form.continuing} />{word('subs.continuing')}
+          <input type="checkbox" disabled={isRenewalOpen} bind:checked={form.continuing} />{t('subs.continuing')}
         </label>
-        <div class="small dim">{word(isRenewalOpen ? 'subs.continuing.fixed' : 'subs.continuing.hint')}</div>
+        <div class="small dim">{t(isRenewalOpen ? 'subs.continuing.fixed' : 'subs.continuing.hint')}</div>
       </div>
     </section>
   </div>
   <aside class="slip stack">
     {#if gaps.length}
-      <h2>{word('subs.gaps')}</h2>
+      <h2>{t('subs.gaps')}</h2>
       <ul class="plain">
         {#each gaps as gap (gap)}
           <li>
             <button class="button quiet" type="button" onclick={() => goTo(gap)}>
-              {word(`subs.gap.${gap}`, { min: DATES_MIN, max: PACKAGE_SHOWTIMES_MAX })}
+              {t(`subs.gap.${gap}`, { min: DATES_MIN, max: PACKAGE_SHOWTIMES_MAX })}
             </button>
           </li>
         {/each}
@@ -209,11 +217,11 @@
     {/if}
     {#if work.problem ?? refused}<Refusal problem={(work.problem ?? refused) as Problem} />
     {:else if preview?.problem}<div class="note warn" role="status">
-        <p><strong>{word('subs.problem')}</strong><br />{preview.problem}</p>
+        <p><strong>{t('subs.problem')}</strong><br />{preview.problem}</p>
       </div>{/if}
-    <p class="dim">{word(saved ? 'subs.save.hint' : 'subs.create.hint')}</p>
+    <p class="dim">{t(saved ? 'subs.save.hint' : 'subs.create.hint')}</p>
     <button class="button main" aria-disabled={mustWait || gaps.length > 0}>
-      {saved ? say('save') : word('subs.create')}
+      {saved ? t('save') : t('subs.create')}
     </button>
   </aside>
 </form>

@@ -6,10 +6,9 @@
   import DataTable from '$admin/kit/DataTable.svelte';
   import Loaded from '$admin/kit/Loaded.svelte';
   import { Query } from '$admin/kit/query.svelte';
-  import { tell } from 'texts:admin';
   import SubscriptionSaleBadge from './SubscriptionSaleBadge.svelte';
   import { readSubscriptions, spanOf, type Subscription } from '$admin/shared/subscriptions/subscription';
-  import { word } from 'texts:admin-subscriptions';
+  import { t } from 'texts:admin+admin-subscriptions';
 
   const endOf = ({ dates }: Subscription) => dates.at(-1)?.starts_at ?? '';
   const subscriptions = Query.of(async () =>
@@ -22,8 +21,8 @@
   }
 </script>
 
-<Head title={tell('nav.packages')}>
-  <a class="button main" href="/admin/subscriptions/new">{word('subs.new')}</a>
+<Head title={t('nav.packages')}>
+  <a class="button main" href="/admin/subscriptions/new">{t('subs.new')}</a>
 </Head>
 <Loaded of={subscriptions}>
   {#snippet children(all)}
@@ -31,11 +30,11 @@
       <DataTable
         class="cards stacked"
         columns={[
-          word('subs.name'),
-          word('subs.dates'),
-          { name: word('subs.prices'), class: 'n' },
-          { name: word('subs.tickets'), class: 'n' },
-          word('subs.state'),
+          t('subs.name'),
+          t('subs.dates'),
+          { name: t('subs.prices'), class: 'n' },
+          { name: t('subs.tickets'), class: 'n' },
+          t('subs.state'),
         ]}
         rows={all}
       >
@@ -43,19 +42,19 @@
           <tr>
             <th scope="row" class="whole"><a href="/admin/subscription/{one.id}">{one.name}</a></th>
             <td class="whole">
-              {word('subs.performances', { n: one.dates.length })}<br /><span class="small dim">
+              {t('subs.performances', { n: one.dates.length })}<br /><span class="small dim">
                 <Exact text={spanOf(one.dates)} />
               </span>
             </td>
             <td class="n"><Exact text={priceRange(one)} /></td>
-            <td class="n" data-name={word('subs.tickets')}>{one.season_tickets ?? 0}</td>
+            <td class="n" data-name={t('subs.tickets')}>{one.season_tickets ?? 0}</td>
             <td>
               <SubscriptionSaleBadge subscription={one} />
               {#if ['preparing', 'renewal', 'swap_round'].includes(one.renewal_phase ?? '')}<a
                   class="small"
                   href="/admin/subscription/{one.id}?view=renewal"
                 >
-                  {word('subs.renewal')}
+                  {t('subs.renewal')}
                 </a>{/if}
             </td>
           </tr>
@@ -63,8 +62,8 @@
       </DataTable>
     {:else}
       <div class="card empty">
-        <h2>{word('subs.none')}</h2>
-        <p>{word('subs.none.more')}</p>
+        <h2>{t('subs.none')}</h2>
+        <p>{t('subs.none.more')}</p>
       </div>
     {/if}
   {/snippet}

@@ -16,7 +16,6 @@
   import PresaleSummary from '$admin/catalogue/presales/PresaleSummary.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
-  import { tell } from 'texts:admin';
   import PackageShowtimeList from './PackageShowtimeList.svelte';
   import { LiveSubscription } from './live-seats.svelte';
   import SubscriptionSeatMap from './SubscriptionSeatMap.svelte';
@@ -33,14 +32,14 @@
     type Subscription,
   } from '$admin/shared/subscriptions/subscription';
   import SubscriptionTabs from './SubscriptionTabs.svelte';
-  import { word } from 'texts:admin-subscriptions';
+  import { t } from 'texts:admin+admin-subscriptions';
 
   let { id }: { id: string } = $props();
   // The frame creates the page again for each subscription.
   // svelte-ignore state_referenced_locally
   const live = new LiveSubscription(id);
   const [loading, work] = [new Work(), new Work()];
-  const back = may('manage') ? { href: '/admin/subscriptions', name: tell('nav.packages') } : undefined;
+  const back = may('manage') ? { href: '/admin/subscriptions', name: t('nav.packages') } : undefined;
   let tickets: SeasonTicket[] | undefined = $state.raw();
   let asks: 'on_sale' | 'closed' | 'delete' | undefined = $state();
 
@@ -73,14 +72,14 @@
   }
   const exchangesOf = ({ exchanges: rule, prices: [first] }: Subscription): string =>
     !rule || !first
-      ? word('subs.exchanges.events')
+      ? t('subs.exchanges.events')
       : rule.fee
-        ? word('subs.exchanges.paid', {
+        ? t('subs.exchanges.paid', {
             max: rule.max ?? 0,
             free: rule.free ?? 0,
             fee: money({ ...first.price, amount: rule.fee }),
           })
-        : word('subs.exchanges.up_to', { max: rule.max ?? 0 });
+        : t('subs.exchanges.up_to', { max: rule.max ?? 0 });
 </script>
 
 {#if subscription && tickets && (house || live.problem)}
@@ -89,24 +88,24 @@
   <Head title={name} {back} state={subscription.state}>
     {#snippet sub()}<SubscriptionSaleBadge {subscription} /> <Exact text={spanOf(dates)} />{/snippet}
     {#if may('manage')}
-      <a class="button" href="/admin/subscriptions/{id}">{word('subs.edit')}</a>
+      <a class="button" href="/admin/subscriptions/{id}">{t('subs.edit')}</a>
       {#if active.length}<ListExportButton
           path="/api/v1/packages/{id}/subscribers.csv"
-          label={word('subs.export')}
+          label={t('subs.export')}
           {work}
         />{/if}
-      {#if active.length}<a class="button" href="/admin/subscription/{id}?view=next">{word('subs.carry_over')}</a>{/if}
+      {#if active.length}<a class="button" href="/admin/subscription/{id}?view=next">{t('subs.carry_over')}</a>{/if}
       <button
         class="button"
         class:main={!isOnSale}
         type="button"
         onclick={() => (asks = isOnSale ? 'closed' : 'on_sale')}
       >
-        {word(isOnSale ? 'subs.do.closed' : 'subs.do.on_sale')}
+        {t(isOnSale ? 'subs.do.closed' : 'subs.do.on_sale')}
       </button>
     {/if}
     {#if may('sell') && isSoldAtDesk(subscription)}<a class="button main" href="/admin/desk/{id}">
-        {word('subs.sell')}
+        {t('subs.sell')}
       </a>{/if}
   </Head>
   <SubscriptionTabs {id} current="tickets" />
@@ -115,52 +114,56 @@
       class="note warn"
       data-problem
     >
-      <p><strong>{word('subs.problem')}</strong><br />{problem ?? word('subs.problem.other')}</p>
+      <p><strong>{t('subs.problem')}</strong><br />{problem ?? t('subs.problem.other')}</p>
     </div>{/if}
   {#if live.problem && subscription.home}<Refusal problem={live.problem} retry={() => location.reload()} />{/if}
   <dl class="figures">
     <div>
-      <dt>{word('subs.tickets')}</dt>
+      <dt>{t('subs.tickets')}</dt>
       <dd data-sold>{count(active.length)}</dd>
-      <dd>{word('subs.subscribers', { n: new Set(active.map(({ customer, order }) => customer ?? order)).size })}</dd>
+      <dd>{t('subs.subscribers', { n: new Set(active.map(({ customer, order }) => customer ?? order)).size })}</dd>
     </div>
     <div>
-      <dt>{word('subs.available')}</dt>
+      <dt>{t('subs.available')}</dt>
       <dd>{count(free)}</dd>
-      <dd>{word('subs.available.more', { n: includedDates(subscription).length })}</dd>
+      <dd>{t('subs.available.more', { n: includedDates(subscription).length })}</dd>
     </div>
     <div>
-      <dt>{word('subs.value')}</dt>
+      <dt>{t('subs.value')}</dt>
       <dd><Exact text={prices[0] ? money(sum(paid, prices[0].price.currency)) : '–'} /></dd>
-      <dd>{word('subs.value.more')}</dd>
+      <dd>{t('subs.value.more')}</dd>
     </div>
     <div>
-      <dt>{word('subs.ticket.ended')}</dt>
+      <dt>{t('subs.ticket.ended')}</dt>
       <dd>{count(tickets.length - current.length)}</dd>
-      {#if current.length > active.length}<dd>{word('subs.pending', { n: current.length - active.length })}</dd>{/if}
+      {#if current.length > active.length}<dd>{t('subs.pending', { n: current.length - active.length })}</dd>{/if}
     </div>
   </dl>
   <ArchiveGapNotice />
   <div class="split">
     <section class="card">
       <header>
-        <h2>{word('subs.tickets')}</h2>
+        <h2>{t('subs.tickets')}</h2>
         {#if hasPlan}
           <div class="either push">
             <button type="button" aria-pressed={!showsList} onclick={() => go(here.path, true)}>
-              {word('subs.view.plan')}
+              {t('subs.view.plan')}
             </button>
             <button type="button" aria-pressed={showsList} onclick={() => go(`${here.path}?view=list`, true)}>
-              {word('subs.view.list')}
+              {t('subs.view.list')}
             </button>
           </div>
         {/if}
       </header>
-      {#if house && hasPlan && !showsList}<SubscriptionSeatMap {live} {house} tickets={current} />{:else}<SubscriberTable {tickets} />{/if}
+      {#if house && hasPlan && !showsList}<SubscriptionSeatMap
+          {live}
+          {house}
+          tickets={current}
+        />{:else}<SubscriberTable {tickets} />{/if}
     </section>
     <div class="stack">
       <section class="slip">
-        <h2>{word('subs.sales')}</h2>
+        <h2>{t('subs.sales')}</h2>
         <dl class="prices">
           {#each prices as price (price)}
             <dt>{priceName(price)}</dt>
@@ -168,24 +171,24 @@
           {/each}
         </dl>
         <dl class="pairs">
-          {#if from}<dt>{word('subs.opens')}</dt>
+          {#if from}<dt>{t('subs.opens')}</dt>
             <dd><Exact text={at(from)} /><PresaleSummary of={subscription} zone={dates[0]?.zone ?? 'UTC'} /></dd>{/if}
-          {#if until}<dt>{word('subs.ends')}</dt>
+          {#if until}<dt>{t('subs.ends')}</dt>
             <dd><Exact text={at(until)} /></dd>{/if}
-          <dt>{word('subs.exchanges.title')}</dt>
+          <dt>{t('subs.exchanges.title')}</dt>
           <dd>{exchangesOf(subscription)}</dd>
-          <dt>{word('subs.resale.title')}</dt>
-          <dd>{word(subscription.resale ? 'subs.resale.on' : 'subs.resale.off')}</dd>
+          <dt>{t('subs.resale.title')}</dt>
+          <dd>{t(subscription.resale ? 'subs.resale.on' : 'subs.resale.off')}</dd>
         </dl>
-        <p class="small dim">{word(subscription.continuing ? 'subs.continuing.on' : 'subs.one_season')}</p>
+        <p class="small dim">{t(subscription.continuing ? 'subs.continuing.on' : 'subs.one_season')}</p>
         <div class="row">
-          <a class="button" href="/subscriptions/{id}" target="_blank">{word('subs.public')}</a>
+          <a class="button" href="/subscriptions/{id}" target="_blank">{t('subs.public')}</a>
           {#if may('manage') && !tickets.length}<button
               class="button stop"
               type="button"
               onclick={() => (asks = 'delete')}
             >
-              {word('subs.do.delete')}
+              {t('subs.do.delete')}
             </button>{/if}
         </div>
       </section>
@@ -194,8 +197,8 @@
   </div>
   {#if asks}
     <Confirm
-      title={word(`subs.sure.${asks}`, { name })}
-      does={word(`subs.do.${asks}`)}
+      title={t(`subs.sure.${asks}`, { name })}
+      does={t(`subs.do.${asks}`)}
       grave={asks === 'delete'}
       busy={work.busy}
       onyes={confirm}
@@ -203,13 +206,13 @@
     >
       <p>
         {asks === 'on_sale' && from && Date.parse(from) > Date.now()
-          ? word('subs.sure.later', { when: at(from) })
-          : word(`subs.sure.${asks}.more`)}
+          ? t('subs.sure.later', { when: at(from) })
+          : t(`subs.sure.${asks}.more`)}
       </p>
     </Confirm>
   {/if}
 {:else if loading.problem || (live.problem && !subscription)}
-  <Head title={tell('nav.packages')} />
+  <Head title={t('nav.packages')} />
   <Refusal problem={loading.problem ?? live.problem!} retry={() => location.reload()} />
 {:else}<div class="skeleton" aria-hidden="true">
     <div></div>

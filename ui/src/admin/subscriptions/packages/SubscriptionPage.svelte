@@ -1,7 +1,7 @@
 <!-- A subscription's season tickets, or its renewal, which is loaded only when staff open it. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { here } from '$lib/navigation/router.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import SubscriptionOverviewPage from './SubscriptionOverviewPage.svelte';
@@ -30,7 +30,7 @@
     </div>
   {:then { default: Pages }}<Pages {id} {view} />
   {:catch}
-    <Head title={say('problem.title')} />
-    <button class="button" type="button" onclick={() => location.reload()}>{say('retry')}</button>
+    <Head title={t('problem.title')} />
+    <button class="button" type="button" onclick={() => location.reload()}>{t('retry')}</button>
   {/await}
 {:else}<SubscriptionOverviewPage {id} />{/if}

@@ -2,12 +2,11 @@
 <script lang="ts">
   import { drawn, type Schemas } from '$lib/api/client';
   import { money, percent } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { amountOf } from '$admin/kit/money/amounts';
   import { type Form, keyOf, type Row, singleSum } from './subscription-form';
   import { priceName, type Subscription } from '$admin/shared/subscriptions/subscription';
-  import { word } from 'texts:admin-subscriptions';
+  import { t } from 'texts:admin-subscriptions';
 
   type Props = {
     form: Form;
@@ -23,19 +22,19 @@
 
 <section class="card" id="subs-prices">
   <header>
-    <h2>{word('subs.prices')}</h2>
-    <span class="dim">{word('subs.prices.hint')}</span>
+    <h2>{t('subs.prices')}</h2>
+    <span class="dim">{t('subs.prices.hint')}</span>
   </header>
   {#if rows.length}
     <div class="table-scroll">
       <table class="list-table cards">
         <thead>
           <tr>
-            <th scope="col">{word('subs.band')}</th>
-            <th scope="col" class="n">{word('subs.price')} ({currency})</th>
-            {#if hasPassed}<th scope="col" class="n">{word('subs.price.now')}</th>{/if}
-            <th scope="col" class="n">{word('subs.single')}</th>
-            <th scope="col" class="n">{word('subs.saving')}</th>
+            <th scope="col">{t('subs.band')}</th>
+            <th scope="col" class="n">{t('subs.price')} ({currency})</th>
+            {#if hasPassed}<th scope="col" class="n">{t('subs.price.now')}</th>{/if}
+            <th scope="col" class="n">{t('subs.single')}</th>
+            <th scope="col" class="n">{t('subs.saving')}</th>
           </tr>
         </thead>
         <tbody>
@@ -55,19 +54,19 @@
                   class="input"
                   inputmode="decimal"
                   autocomplete="off"
-                  aria-label="{word('subs.price')}: {name}"
-                  placeholder={word('subs.price.none')}
+                  aria-label="{t('subs.price')}: {name}"
+                  placeholder={t('subs.price.none')}
                   aria-invalid={!!text.trim() && amountOf(text, currency) === undefined}
                   bind:value={form.prices[row.key]}
                 />
               </td>
-              {#if hasPassed}<td class="n" data-name={word('subs.price.now')}>
+              {#if hasPassed}<td class="n" data-name={t('subs.price.now')}>
                   <Exact text={show(known?.current_price.amount)} />
                 </td>{/if}
-              <td class="n" data-name={word('subs.single')}><Exact text={show(single)} /></td>
-              <td class="n" data-name={word('subs.saving')}>
+              <td class="n" data-name={t('subs.single')}><Exact text={show(single)} /></td>
+              <td class="n" data-name={t('subs.saving')}>
                 {#if saving === undefined || !single}–
-                {:else if saving < 0}<span class="tag warn">{word('subs.dearer')}</span>
+                {:else if saving < 0}<span class="tag warn">{t('subs.dearer')}</span>
                 {:else}<Exact text="{show(saving)} ({percent(saving / single)})" />{/if}
               </td>
             </tr>
@@ -76,11 +75,11 @@
       </table>
     </div>
     <footer class="stack">
-      <p class="small dim">{word('subs.saving.hint')}</p>
+      <p class="small dim">{t('subs.saving.hint')}</p>
       {#each form.ownTypes as type (type.id)}
         <div class="above">
           <label class="field">
-            <span>{word('subs.type.name')}</span><input
+            <span>{t('subs.type.name')}</span><input
               maxlength="64"
               bind:value={type.name}
               {@attach (field) => void (field.value || field.focus())}
@@ -89,10 +88,10 @@
           <button
             class="button quiet"
             type="button"
-            aria-label="{say('remove')}: {type.name}"
+            aria-label="{t('remove')}: {type.name}"
             onclick={() => (form.ownTypes = form.ownTypes.filter(({ id }) => id !== type.id))}
           >
-            {say('remove')}
+            {t('remove')}
           </button>
         </div>
       {/each}
@@ -102,12 +101,12 @@
           type="button"
           onclick={() => form.ownTypes.push({ id: `own-${drawn().slice(0, 8)}`, name: '' })}
         >
-          {word('subs.type.add')}
+          {t('subs.type.add')}
         </button>
-        <span class="small dim">{word('subs.type.hint')}</span>
+        <span class="small dim">{t('subs.type.hint')}</span>
       </p>
     </footer>
-  {:else}<div class="in dim">{word('subs.prices.later')}</div>{/if}
+  {:else}<div class="in dim">{t('subs.prices.later')}</div>{/if}
 </section>
 
 <style>

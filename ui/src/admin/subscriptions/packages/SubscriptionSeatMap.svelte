@@ -7,7 +7,7 @@
   import SeatLegend from '$admin/shared/showtimes/SeatLegend.svelte';
   import type { LiveSubscription } from './live-seats.svelte';
   import type { SeasonTicket } from '$admin/shared/subscriptions/subscription';
-  import { word } from 'texts:admin-subscriptions';
+  import { t } from 'texts:admin-subscriptions';
 
   let { live, house, tickets }: { live: LiveSubscription; house: House; tickets: SeasonTicket[] } = $props();
   const byPlace = $derived(new Map(tickets.map((ticket) => [ticket.place, ticket])));
@@ -34,9 +34,9 @@
   />
   <SeatLegend
     labels={{
-      selected: word('subs.legend.subscriber'),
-      free: word('subs.legend.free'),
-      sold: word('subs.legend.sold'),
+      selected: t('subs.legend.subscriber'),
+      free: t('subs.legend.free'),
+      sold: t('subs.legend.sold'),
     }}
   />
 </div>
@@ -44,7 +44,7 @@
   {#if holder}
     <strong><Exact text={holder.label} /></strong>: {holder.name} ·
     <a href="/admin/order/{holder.order}"><Exact text={holder.booking_reference} /></a>
-  {:else}<span class="dim">{word('subs.plan.hint')}</span>{/if}
+  {:else}<span class="dim">{t('subs.plan.hint')}</span>{/if}
 </footer>
 
 <style>

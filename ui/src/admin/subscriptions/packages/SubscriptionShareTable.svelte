@@ -5,7 +5,7 @@
   import type { Listed } from '$admin/shared/showtimes/programme';
   import { type Form, keyOf } from './subscription-form';
   import { priceName, startOf, type Subscription } from '$admin/shared/subscriptions/subscription';
-  import { word } from 'texts:admin-subscriptions';
+  import { t } from 'texts:admin-subscriptions';
 
   type Props = { weights: Form['weights']; dates: Listed[]; preview: Subscription | undefined };
   let { weights = $bindable(), dates, preview }: Props = $props();
@@ -26,30 +26,30 @@
 
 <section class="card" id="subs-shares">
   <header>
-    <h2 id="subs-shares-title">{word('subs.shares')}</h2>
+    <h2 id="subs-shares-title">{t('subs.shares')}</h2>
     {#if prices.size > 1}
-      <select class="input push" aria-label={word('subs.band')} bind:value={() => key, (to) => (wanted = to)}>
+      <select class="input push" aria-label={t('subs.band')} bind:value={() => key, (to) => (wanted = to)}>
         {#each prices as [value, price] (value)}<option {value}>{priceName(price)}</option>{/each}
       </select>
     {/if}
   </header>
   <div class="in">
-    <p class="dim">{word('subs.shares.hint')}</p>
+    <p class="dim">{t('subs.shares.hint')}</p>
     <label class="check">
-      <input type="checkbox" bind:checked={() => !!weights, (isOn) => (weights = isOn ? {} : undefined)} />{word(
+      <input type="checkbox" bind:checked={() => !!weights, (isOn) => (weights = isOn ? {} : undefined)} />{t(
         'subs.weights',
       )}
     </label>
-    {#if weights}<div class="small dim">{word('subs.weights.hint')}</div>{/if}
+    {#if weights}<div class="small dim">{t('subs.weights.hint')}</div>{/if}
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="table-scroll" role="group" aria-labelledby="subs-shares-title" tabindex="0">
     <table class="list-table">
       <thead>
         <tr>
-          <th scope="col">{word('subs.date')}</th>
-          {#if weights}<th scope="col" class="n">{word('subs.weight')}</th>{/if}
-          <th scope="col" class="n">{word('subs.share')}</th>
+          <th scope="col">{t('subs.date')}</th>
+          {#if weights}<th scope="col" class="n">{t('subs.weight')}</th>{/if}
+          <th scope="col" class="n">{t('subs.share')}</th>
         </tr>
       </thead>
       <tbody>
@@ -63,7 +63,7 @@
                   type="number"
                   min="0"
                   step="1"
-                  aria-label="{word('subs.weight')}: {one.title}, {startOf(one)}"
+                  aria-label="{t('subs.weight')}: {one.title}, {startOf(one)}"
                   bind:value={weights[one.id]}
                 />
               </td>

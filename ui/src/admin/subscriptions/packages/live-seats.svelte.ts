@@ -9,7 +9,7 @@ import { LiveHouse } from '$admin/shared/showtimes/live-house.svelte';
 import { type Shown, shown } from '$admin/shared/showtimes/programme';
 import { asShowtime } from './as-showtime';
 import { pathOf, type Subscription } from '$admin/shared/subscriptions/subscription';
-import { word } from 'texts:admin-subscriptions';
+import { t } from 'texts:admin-subscriptions';
 
 const EVERY_MS = 1_500;
 
@@ -19,7 +19,7 @@ export class LiveSubscription extends LiveHouse {
 
   protected override async read(id: string): Promise<Shown> {
     const subscription = (this.subscription = await this.readOffer(id));
-    if (!subscription.home) throw new Refused({ code: 'conflict', status: 409, detail: word('subs.no_dates') });
+    if (!subscription.home) throw new Refused({ code: 'conflict', status: 409, detail: t('subs.no_dates') });
     const { showtime, event, zone } = await shown(subscription.home.showtime);
     return { showtime: asShowtime(subscription, showtime), event: { ...event, title: subscription.name }, zone };
   }

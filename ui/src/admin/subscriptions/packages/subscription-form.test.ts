@@ -1,6 +1,16 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '$lib/api/client';
-import { carriedPrices, nextName, bodyOf, type Form, formOf, gapsOf, keyOf, patchOf, rowsOf } from './subscription-form';
+import {
+  carriedPrices,
+  nextName,
+  bodyOf,
+  type Form,
+  formOf,
+  gapsOf,
+  keyOf,
+  patchOf,
+  rowsOf,
+} from './subscription-form';
 import type { Subscription } from '$admin/shared/subscriptions/subscription';
 
 const euros = (amount: number) => ({ amount, currency: 'EUR' });

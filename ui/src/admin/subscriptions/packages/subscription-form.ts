@@ -4,7 +4,12 @@ import { listed } from '$domain/seat-map/tiers';
 import { commonest } from '$admin/catalogue/showtimes/commonest';
 import { PACKAGE_SHOWTIMES_MAX } from '$admin/kit/limits';
 import { amountOf, textOf } from '$admin/kit/money/amounts';
-import { isComplete, presalesOf, type Row as PresaleRow, rowsOf as presaleRowsOf } from '$admin/catalogue/presales/presale-form';
+import {
+  isComplete,
+  presalesOf,
+  type Row as PresaleRow,
+  rowsOf as presaleRowsOf,
+} from '$admin/catalogue/presales/presale-form';
 import { momentOf, wallOf } from '$admin/kit/time/wall';
 import type { Subscription } from '$admin/shared/subscriptions/subscription';
 

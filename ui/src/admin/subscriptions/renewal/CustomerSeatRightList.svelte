@@ -7,7 +7,7 @@
   import { wantedBy } from './seat-right-text';
   import { deadline, readRights, renewalLink, type Right, seatsOf } from './renewal';
   import SeatRightStateBadge from './SeatRightStateBadge.svelte';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal';
 
   let { customer }: { customer: string } = $props();
   const isWorthShowing = ({ seats, state }: Right) => seats.length > 0 || state !== 'ended';
@@ -21,7 +21,7 @@
 {#if all.problem}<Refusal problem={all.problem} retry={all.reload} />{/if}
 {#if rights.length}
   <section class="card" data-rights>
-    <header><h2>{word('renew.of_customer')}</h2></header>
+    <header><h2>{t('renew.of_customer')}</h2></header>
     <ul class="plain todo">
       {#each rights as right (right.id)}
         <li>
@@ -37,7 +37,7 @@
             />
             {#if right.state === 'open' && right.answer_by}
               <div class="small dim">
-                {word('renew.form.answerBy')}
+                {t('renew.form.answerBy')}
                 <Exact text={deadline(right.answer_by, right.dates?.[0]?.zone ?? 'UTC')} />
               </div>
             {/if}

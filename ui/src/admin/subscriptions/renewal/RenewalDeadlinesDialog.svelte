@@ -14,7 +14,7 @@
   import { bodyOf, type Fault, faultOf, formOf, OFFER_DAYS } from './deadlines';
   import { countOf } from './renewal-figures';
   import { deadline, type Renewal, setDeadlines } from './renewal';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal';
 
   type Props = {
     subscription: Subscription;
@@ -62,7 +62,7 @@
 
 {#snippet moment(field: Fault['field'], hint: string)}
   <label class="field">
-    <span>{word(`renew.form.${field}`)}</span>
+    <span>{t(`renew.form.${field}`)}</span>
     <input
       type="datetime-local"
       max="9999-12-31T23:59"
@@ -71,7 +71,7 @@
       bind:value={form[field]}
     />
     {#if fault?.field === field}
-      <span class="wrong">{word(`renew.fault.${fault.why}`, { when: firstStart })}</span>
+      <span class="wrong">{t(`renew.fault.${fault.why}`, { when: firstStart })}</span>
     {:else}
       <span class="hint">{hint}</span>
     {/if}
@@ -79,8 +79,8 @@
 {/snippet}
 
 <Confirm
-  title={word(isOpening ? 'renew.open' : saved.paused ? 'renew.on_hold.confirm' : 'renew.deadlines')}
-  does={word(isOpening ? 'renew.open.do' : saved.paused ? 'renew.on_hold.confirm' : 'renew.deadlines.do')}
+  title={t(isOpening ? 'renew.open' : saved.paused ? 'renew.on_hold.confirm' : 'renew.deadlines')}
+  does={t(isOpening ? 'renew.open.do' : saved.paused ? 'renew.on_hold.confirm' : 'renew.deadlines.do')}
   ready={!fault}
   busy={work.busy}
   onyes={save}
@@ -88,40 +88,40 @@
 >
   {#if saved.paused}
     {@const isUnsure = !!search.value && !!logGapOf(search.value)}
-    {#if search.value?.open}<p class="note warn">{word('renew.on_hold.sales', { n: search.value.open })}</p>{/if}
+    {#if search.value?.open}<p class="note warn">{t('renew.on_hold.sales', { n: search.value.open })}</p>{/if}
     <p class="note" class:warn={isUnsure}>
-      {#if isUnsure}<strong>{word('renew.on_hold.unsure')}</strong>{/if}
-      {word('renew.on_hold.later')}
+      {#if isUnsure}<strong>{t('renew.on_hold.unsure')}</strong>{/if}
+      {t('renew.on_hold.later')}
     </p>
   {/if}
-  {@render moment('answerBy', word(renewal.continuing ? 'renew.form.continuing' : 'renew.form.lapses'))}
-  {#if saved.paused && isDue && !fault}<p class="note warn">{word('renew.on_hold.due')}</p>{/if}
-  {#if isSooner}<p class="note warn">{word('renew.form.sooner')}</p>{/if}
-  <label class="check"><input type="checkbox" bind:checked={form.hasSwaps} />{word('renew.form.hasSwaps')}</label>
-  {#if form.hasSwaps}{@render moment('swapsUntil', word('renew.form.swapsUntil.hint'))}{/if}
-  {@render moment('newFrom', word('renew.form.newFrom.hint'))}
+  {@render moment('answerBy', t(renewal.continuing ? 'renew.form.continuing' : 'renew.form.lapses'))}
+  {#if saved.paused && isDue && !fault}<p class="note warn">{t('renew.on_hold.due')}</p>{/if}
+  {#if isSooner}<p class="note warn">{t('renew.form.sooner')}</p>{/if}
+  <label class="check"><input type="checkbox" bind:checked={form.hasSwaps} />{t('renew.form.hasSwaps')}</label>
+  {#if form.hasSwaps}{@render moment('swapsUntil', t('renew.form.swapsUntil.hint'))}{/if}
+  {@render moment('newFrom', t('renew.form.newFrom.hint'))}
   <label class="field">
-    <span>{word('renew.form.offerDays')}</span>
+    <span>{t('renew.form.offerDays')}</span>
     <input type="number" required min={OFFER_DAYS.min} max={OFFER_DAYS.max} bind:value={form.offerDays} />
-    <span class="hint">{word('renew.form.offerDays.hint')}</span>
+    <span class="hint">{t('renew.form.offerDays.hint')}</span>
   </label>
-  <label class="check"><input type="checkbox" bind:checked={setsSingles} />{word('renew.form.singles')}</label>
+  <label class="check"><input type="checkbox" bind:checked={setsSingles} />{t('renew.form.singles')}</label>
   {#if lacksAccount}
     <p class="note warn">
-      {word('renew.open.no_account', { currency })}
-      <a href="/admin/bank/settings">{word('renew.open.account')}</a>
+      {t('renew.open.no_account', { currency })}
+      <a href="/admin/bank/settings">{t('renew.open.account')}</a>
     </p>
   {/if}
   {#if isOpening}
     <div class="note warn" data-invitations>
       <p>
-        <strong>{word('renew.open.emails', { n: emails })}</strong>
-        {#if renewal.letters}{word('renew.open.letters', { n: renewal.letters })}{/if}
-        {#if unseated}{word('renew.open.impossible', {
+        <strong>{t('renew.open.emails', { n: emails })}</strong>
+        {#if renewal.letters}{t('renew.open.letters', { n: renewal.letters })}{/if}
+        {#if unseated}{t('renew.open.impossible', {
             n: unseated,
           })}{/if}
       </p>
-      <p>{word('renew.open.final')}</p>
+      <p>{t('renew.open.final')}</p>
     </div>
   {/if}
   {#if work.problem}<Refusal problem={work.problem} />{/if}

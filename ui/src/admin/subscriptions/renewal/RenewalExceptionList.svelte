@@ -4,7 +4,7 @@
   import { isPastDeadline, obstacleOf, unsoldIn, whyUntold } from './seat-right-text';
   import { countOf, type Filter, found } from './renewal-figures';
   import { deskLink, type Renewal, type Right, seatsOf } from './renewal';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal';
 
   type Props = {
     renewal: Renewal;
@@ -53,47 +53,47 @@
 {#snippet rest(all: Right[], filter: Filter)}
   {#if all.length > SHOWN}<li>
       <button class="button quiet" type="button" onclick={() => onfilter(filter)}>
-        {word('renew.show_all', { n: all.length })}
+        {t('renew.show_all', { n: all.length })}
       </button>
     </li>{/if}
 {/snippet}
 
 <section class="card" data-exceptions>
   <header>
-    <h2>{word('renew.exceptions')}</h2>
+    <h2>{t('renew.exceptions')}</h2>
     <span class="dim push">{count}</span>
   </header>
   <ul class="plain todo">
     {#each impossible.slice(0, SHOWN) as right (right.id)}
       <li>
         {@render what(right.id, 'bad', `${right.name}, ${seatsOf(right)}`, obstacleOf(right))}
-        {#if may('sell')}{@render action(right.id, word('renew.reseat'), () => onseats(right))}{/if}
+        {#if may('sell')}{@render action(right.id, t('renew.reseat'), () => onseats(right))}{/if}
       </li>
     {/each}
     {@render rest(impossible, 'impossible')}
     {#each overdue.slice(0, SHOWN) as right (right.id)}
       <li>
-        {@render what(right.id, 'bad', `${right.name}, ${seatsOf(right)}`, word('renew.overdue'))}
+        {@render what(right.id, 'bad', `${right.name}, ${seatsOf(right)}`, t('renew.overdue'))}
         {#if may('sell')}<a class="button" href={deskLink(right)} aria-describedby="exception-{right.id}">
-            {word('renew.pay')}
+            {t('renew.pay')}
           </a>{/if}
       </li>
     {/each}
     {@render rest(overdue, 'overdue')}
     {#each uninvoiced.slice(0, SHOWN) as right (right.id)}
       <li>
-        {@render what(right.id, 'warn', `${right.name}, ${seatsOf(right)}`, word('renew.uninvoiced'))}
+        {@render what(right.id, 'warn', `${right.name}, ${seatsOf(right)}`, t('renew.uninvoiced'))}
         <a class="button" href="/admin/order/{right.order?.id}" aria-describedby="exception-{right.id}">
-          {word('renew.order')}
+          {t('renew.order')}
         </a>
       </li>
     {/each}
     {@render rest(uninvoiced, 'uninvoiced')}
     {#each cancelling.slice(0, SHOWN) as right (right.id)}
       <li>
-        {@render what(right.id, 'warn', `${right.name}, ${seatsOf(right)}`, word('renew.cancelling'))}
+        {@render what(right.id, 'warn', `${right.name}, ${seatsOf(right)}`, t('renew.cancelling'))}
         {#if may('sell')}<a class="button" href="/admin/withdrawals" aria-describedby="exception-{right.id}">
-            {word('renew.resolve')}
+            {t('renew.resolve')}
           </a>{/if}
       </li>
     {/each}
@@ -104,7 +104,7 @@
         <li>
           {@render what(id, 'warn', right.name, unsoldIn(date))}
           <a class="button" href="/admin/house/{date.showtime}" aria-describedby="exception-{id}">
-            {word('renew.unsold.open')}
+            {t('renew.unsold.open')}
           </a>
         </li>
       {/each}
@@ -112,9 +112,9 @@
     {@render rest(unsold, 'unsold')}
     {#if renewal.untold}
       <li>
-        {@render what('post', 'warn', word('renew.untold', { n: renewal.untold }), word('renew.untold.more'))}
+        {@render what('post', 'warn', t('renew.untold', { n: renewal.untold }), t('renew.untold.more'))}
         {#if may('sell') && untold.some((right) => right.has_postal_address)}
-          <a class="button" href="/admin/post" aria-describedby="exception-post">{word('renew.letters.print')}</a>
+          <a class="button" href="/admin/post" aria-describedby="exception-post">{t('renew.letters.print')}</a>
         {/if}
       </li>
     {/if}
@@ -126,14 +126,14 @@
           `${right.name}, ${seatsOf(right)}`,
           whyUntold(right),
         )}
-        {#if may('sell')}{@render action(right.id, word('renew.resolve'), () => onopen(right))}{/if}
+        {#if may('sell')}{@render action(right.id, t('renew.resolve'), () => onopen(right))}{/if}
       </li>
     {/each}
     {@render rest(untold, 'untold')}
     {#if needsLettersLater}
       <li>
-        {@render what('letters', 'warn', word('renew.letters', { n: renewal.letters }), word('renew.letters.later'))}
-        {@render action('letters', word('renew.letters.who'), () => onfilter('letter'))}
+        {@render what('letters', 'warn', t('renew.letters', { n: renewal.letters }), t('renew.letters.later'))}
+        {@render action('letters', t('renew.letters.who'), () => onfilter('letter'))}
       </li>
     {/if}
     {#if areSinglesEarly}
@@ -141,13 +141,13 @@
         {@render what(
           'singles',
           'warn',
-          word(singlesFrom ? 'renew.singles.early' : 'renew.singles.unset'),
-          word('renew.singles.early.more'),
+          t(singlesFrom ? 'renew.singles.early' : 'renew.singles.unset'),
+          t('renew.singles.early.more'),
         )}
-        {#if may('manage')}{@render action('singles', word('renew.singles.set'), onsingles)}{/if}
+        {#if may('manage')}{@render action('singles', t('renew.singles.set'), onsingles)}{/if}
       </li>
     {/if}
-    {#if !count}<li><span class="sign ok" aria-hidden="true">✓</span>{word('renew.exceptions.none')}</li>{/if}
+    {#if !count}<li><span class="sign ok" aria-hidden="true">✓</span>{t('renew.exceptions.none')}</li>{/if}
   </ul>
 </section>
 

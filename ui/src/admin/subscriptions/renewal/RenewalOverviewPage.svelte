@@ -16,9 +16,7 @@
   import { may } from '$admin/shared/session/session.svelte';
   import type { Subscription } from '$admin/shared/subscriptions/subscription';
   import SubscriptionTabs from '$admin/subscriptions/packages/SubscriptionTabs.svelte';
-  import { word as subscriptions } from 'texts:admin-subscriptions';
   import { addDays, wallOf } from '$admin/kit/time/wall';
-  import { tell } from 'texts:admin';
   import RenewalDeadlinesDialog from './RenewalDeadlinesDialog.svelte';
   import RenewalExceptionList from './RenewalExceptionList.svelte';
   import { countOf, everybody, type Filter, FILTERS, isSettled, rateOf } from './renewal-figures';
@@ -29,14 +27,14 @@
   import SeatRightReseatDialog from './SeatRightReseatDialog.svelte';
   import SeatRightTable from './SeatRightTable.svelte';
   import RenewalTimeline from './RenewalTimeline.svelte';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin+admin-renewal+admin-subscriptions';
 
   type Props = { live: LiveRenewal; subscription: Subscription; renewal: Renewal; rights: Right[] };
   let { live, subscription, renewal, rights }: Props = $props();
   /** The time that new subscribers have to themselves, unless staff choose another. */
   const NEW_SUBSCRIBERS_DAYS = 28;
   const work = new Work();
-  const back = may('manage') ? { href: '/admin/subscriptions', name: tell('nav.packages') } : undefined;
+  const back = may('manage') ? { href: '/admin/subscriptions', name: t('nav.packages') } : undefined;
   let asks: 'deadlines' | 'discard' | undefined = $state();
   let unseated: Right | undefined = $state.raw();
   let singles: { form: Form; showtimes: Schemas['Showtime'][] } | undefined = $state();
@@ -84,11 +82,11 @@
 
 <Head title={subscription.name} {back} state={phase}>
   {#snippet sub()}
-    {#if hasSubscribers && !settled}<span class="tag" class:ok={!isPreparing}>{word(`renew.phase.${phase}`)}</span>{/if}
-    {#if follows}<a href="/admin/subscription/{follows.id}">{word('renew.follows', { name: follows.name })}</a>{/if}
+    {#if hasSubscribers && !settled}<span class="tag" class:ok={!isPreparing}>{t(`renew.phase.${phase}`)}</span>{/if}
+    {#if follows}<a href="/admin/subscription/{follows.id}">{t('renew.follows', { name: follows.name })}</a>{/if}
   {/snippet}
   {#if may('manage') && hasSubscribers}
-    <ListExportButton path="/api/v1/packages/{id}/subscribers.csv" label={subscriptions('subs.export')} {work} />
+    <ListExportButton path="/api/v1/packages/{id}/subscribers.csv" label={t('subs.export')} {work} />
   {/if}
   {#if may('manage') && ((hasSubscribers && !settled) || renewal.paused)}
     <button
@@ -98,7 +96,7 @@
       disabled={!!progress}
       onclick={() => (asks = 'deadlines')}
     >
-      {word(isPreparing ? 'renew.open' : renewal.paused ? 'renew.on_hold.confirm' : 'renew.deadlines')}…
+      {t(isPreparing ? 'renew.open' : renewal.paused ? 'renew.on_hold.confirm' : 'renew.deadlines')}…
     </button>
   {/if}
 </Head>
@@ -109,14 +107,14 @@
   />{/if}
 {#if renewal.paused}
   <p class="note warn" data-on-hold>
-    <strong>{word('renew.on_hold')}</strong>
-    {word('renew.on_hold.more')}
-    {#if may('manage')}<a href="/admin/lost-sales">{word('renew.on_hold.lost')}</a>{/if}
+    <strong>{t('renew.on_hold')}</strong>
+    {t('renew.on_hold.more')}
+    {#if may('manage')}<a href="/admin/lost-sales">{t('renew.on_hold.lost')}</a>{/if}
   </p>
 {/if}
 {#if progress}
   <label class="note row">
-    <progress value={progress.done} max={progress.total}></progress>{word(
+    <progress value={progress.done} max={progress.total}></progress>{t(
       isPreparing ? 'renew.progress' : 'renew.progress.inviting',
       progress,
     )}
@@ -125,35 +123,35 @@
 
 {#if paidElsewhere}
   <p class="note" data-paid>
-    {word('renew.paid_elsewhere', { n: paidElsewhere })}
-    {word(settled ? 'renew.settled' : 'renew.preparing.others')}
-    {#if settled && may('manage')}<a href={renewalLink(id, 'next')}>{word('renew.next')}</a>{/if}
+    {t('renew.paid_elsewhere', { n: paidElsewhere })}
+    {t(settled ? 'renew.settled' : 'renew.preparing.others')}
+    {#if settled && may('manage')}<a href={renewalLink(id, 'next')}>{t('renew.next')}</a>{/if}
   </p>
 {:else if hasSubscribers}
   {@const { renewing, all: seats, share } = rateOf(rights)}
   {@const [undecided, ended] = [countOf(renewal, 'undecided'), countOf(renewal, 'ended')]}
-  {#if isPreparing && !progress}<p class="note">{word('renew.preparing')}</p>{/if}
+  {#if isPreparing && !progress}<p class="note">{t('renew.preparing')}</p>{/if}
   <RenewalTimeline {renewal} {zone} />
   <dl class="figures">
     <div>
-      <dt>{word('renew.rate')}</dt>
+      <dt>{t('renew.rate')}</dt>
       <dd data-figure>{percent(share)}</dd>
-      <dd>{word('renew.rate.more', { renewing, seats })}</dd>
+      <dd>{t('renew.rate.more', { renewing, seats })}</dd>
     </div>
     <div>
-      <dt>{word('renew.group.undecided')}</dt>
-      <dd data-figure>{word('renew.seats.n', { n: undecided.seats })}</dd>
-      <dd>{subscriptions('subs.subscribers', { n: undecided.rights })}</dd>
+      <dt>{t('renew.group.undecided')}</dt>
+      <dd data-figure>{t('renew.seats.n', { n: undecided.seats })}</dd>
+      <dd>{t('subs.subscribers', { n: undecided.rights })}</dd>
     </div>
     <div>
-      <dt>{word('renew.renewed')}</dt>
+      <dt>{t('renew.renewed')}</dt>
       <dd data-figure><Exact text={money(renewal.renewed, true)} /></dd>
-      {#if counts.ordered?.rights}<dd>{word('renew.renewed.unpaid', { n: counts.ordered.rights })}</dd>{/if}
+      {#if counts.ordered?.rights}<dd>{t('renew.renewed.unpaid', { n: counts.ordered.rights })}</dd>{/if}
     </div>
     <div>
-      <dt>{word('renew.group.ended')}</dt>
-      <dd data-figure>{word('renew.seats.n', { n: ended.seats })}</dd>
-      {#if counts.paused?.seats}<dd>{word('renew.paused.more', { n: counts.paused.seats })}</dd>{/if}
+      <dt>{t('renew.group.ended')}</dt>
+      <dd data-figure>{t('renew.seats.n', { n: ended.seats })}</dd>
+      {#if counts.paused?.seats}<dd>{t('renew.paused.more', { n: counts.paused.seats })}</dd>{/if}
     </div>
   </dl>
 {/if}
@@ -161,14 +159,14 @@
   {#if hasSubscribers}
     <section class="card">
       <header>
-        <h2>{word('renew.subscribers')}</h2>
+        <h2>{t('renew.subscribers')}</h2>
         {#if house?.count}
           <div class="either push">
             <button type="button" aria-pressed={!showsList} onclick={() => show('list')}>
-              {subscriptions('subs.view.plan')}
+              {t('subs.view.plan')}
             </button>
             <button type="button" aria-pressed={showsList} onclick={() => setFilter(filter())}>
-              {subscriptions('subs.view.list')}
+              {t('subs.view.list')}
             </button>
           </div>
         {/if}
@@ -179,13 +177,13 @@
   {:else if progress}<div class="skeleton" aria-hidden="true"><div></div></div>
   {:else}
     <div class="card empty">
-      <h2>{word('renew.none')}</h2>
-      <p>{word('renew.none.more')}</p>
+      <h2>{t('renew.none')}</h2>
+      <p>{t('renew.none.more')}</p>
       {#if may('manage')}
         <div class="row">
-          <a class="button" href={renewalLink(id, 'import')}>{word('renew.import')}</a>
+          <a class="button" href={renewalLink(id, 'import')}>{t('renew.import')}</a>
           {#if subscription.season_tickets}<a class="button main" href={renewalLink(id, 'next')}>
-              {word('renew.next')}
+              {t('renew.next')}
             </a>{/if}
         </div>
       {/if}
@@ -205,12 +203,12 @@
     {#if hasSwaps}
       {@const moving = countOf(renewal, 'moving').rights}
       <section class="slip">
-        <h2>{word('renew.step.swap_round')}</h2>
+        <h2>{t('renew.step.swap_round')}</h2>
         <p>
-          {word(moving ? 'renew.swaps.asked' : 'renew.swaps.asked.none', { n: moving })}
+          {t(moving ? 'renew.swaps.asked' : 'renew.swaps.asked.none', { n: moving })}
         </p>
         {#if may('manage')}<a class="button" class:main={phase === 'swap_round'} href={renewalLink(id, 'swaps')}>
-            {word('renew.swaps.preview')}
+            {t('renew.swaps.preview')}
           </a>{/if}
       </section>
     {/if}
@@ -219,23 +217,33 @@
         {#if may('sell') && counts.open?.rights && !progress}<button
             class="button"
             type="button"
-            onclick={() => work.do(() => saveLetters(id, word('renew.letters.file'), '?all=true'))}
+            onclick={() => work.do(() => saveLetters(id, t('renew.letters.file'), '?all=true'))}
           >
-            {word('renew.letters.all')}
+            {t('renew.letters.all')}
           </button>{/if}
         {#if may('manage') && follows}<a class="button" href={renewalLink(follows.id, 'next', { to: id })}>
-            {word('renew.again')}
+            {t('renew.again')}
           </a>{/if}
         {#if may('manage') && isPreparing}<button class="button stop" type="button" onclick={() => (asks = 'discard')}>
-            {word('renew.discard')}…
+            {t('renew.discard')}…
           </button>{/if}
       </div>
     {/if}
   </div>
 </div>
 
-{#if opened}{#key opened.id}<SeatRightDialog {live} {renewal} listed={opened} onclose={() => show('right')} />{/key}{/if}
-{#if unseated}<SeatRightReseatDialog right={unseated} {renewal} ondone={() => done()} onno={() => (unseated = undefined)} />
+{#if opened}{#key opened.id}<SeatRightDialog
+      {live}
+      {renewal}
+      listed={opened}
+      onclose={() => show('right')}
+    />{/key}{/if}
+{#if unseated}<SeatRightReseatDialog
+    right={unseated}
+    {renewal}
+    ondone={() => done()}
+    onno={() => (unseated = undefined)}
+  />
 {:else if singles}<ShowtimeChangeDialog
     bind:form={singles.form}
     selected={singles.showtimes}
@@ -251,16 +259,16 @@
   />
 {:else if asks === 'discard'}
   <Confirm
-    title={word('renew.discard.sure')}
-    does={word('renew.discard')}
+    title={t('renew.discard.sure')}
+    does={t('renew.discard')}
     grave
     busy={work.busy}
     onyes={discard}
     onno={() => (asks = undefined)}
   >
     {@const released = paidElsewhere ? countOf(renewal, 'undecided').rights : all.rights}
-    <p>{paidElsewhere && !released ? word('renew.discard.none') : word('renew.discard.more', { n: released })}</p>
-    {#if paidElsewhere}<p>{word('renew.discard.paid')}</p>{/if}
+    <p>{paidElsewhere && !released ? t('renew.discard.none') : t('renew.discard.more', { n: released })}</p>
+    {#if paidElsewhere}<p>{t('renew.discard.paid')}</p>{/if}
   </Confirm>
 {/if}
 

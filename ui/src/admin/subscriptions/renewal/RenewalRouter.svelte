@@ -3,8 +3,7 @@
   import Head from '$admin/shared/navigation/Head.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
-  import { tell } from 'texts:admin';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin+admin-renewal';
   import SubscriptionTabs from '$admin/subscriptions/packages/SubscriptionTabs.svelte';
   import { LiveRenewal } from './live-renewal.svelte';
   import RenewalOverviewPage from './RenewalOverviewPage.svelte';
@@ -27,12 +26,12 @@
 
 {#if subscription && renewal && rights}
   {#if view === 'import' && may('manage')}
-    <Head title={subscription.name} back={{ href: '/admin/subscriptions', name: tell('nav.packages') }} />
+    <Head title={subscription.name} back={{ href: '/admin/subscriptions', name: t('nav.packages') }} />
     <SubscriptionTabs {id} current="import" />
     {#await import('$admin/subscriptions/subscriber-import/SubscriberImportWizard.svelte')}{@render waiting()}{:then { default: Import }}
       <Import
         subscriptions={[subscription]}
-        next={{ href: renewalLink(id), name: word('renew.go') }}
+        next={{ href: renewalLink(id), name: t('renew.go') }}
         ondone={live.reload}
       />
     {/await}
@@ -41,6 +40,6 @@
   {:else if view === 'swaps' && may('manage')}<SwapRoundPage {live} {subscription} {renewal} />
   {:else}<RenewalOverviewPage {live} {subscription} {renewal} {rights} />{/if}
 {:else if live.problem}
-  <Head title={tell('nav.packages')} />
+  <Head title={t('nav.packages')} />
   <Refusal problem={live.problem} retry={live.reload} />
 {:else}{@render waiting()}{/if}

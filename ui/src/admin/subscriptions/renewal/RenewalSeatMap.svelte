@@ -8,7 +8,7 @@
   import ZoomableSeatingPlan from './ZoomableSeatingPlan.svelte';
   import SeatingPlanMarks from './SeatingPlanMarks.svelte';
   import type { Right } from './renewal';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal';
 
   let { house, map, rights, onopen }: { house: House; map: string; rights: Right[]; onopen: (right: Right) => void } =
     $props();
@@ -41,7 +41,7 @@
     {#each marks.filter((mark) => seats[mark].length) as mark (mark)}
       <li data-mark={mark}>
         <svg viewBox="-5.5 -5.5 11 11" aria-hidden="true"><SeatingPlanMarks {mark} points={[[0, 0]]} size={10} /></svg>
-        {word(`renew.group.${mark}`)} <strong>{seats[mark].length.toLocaleString(locale())}</strong>
+        {t(`renew.group.${mark}`)} <strong>{seats[mark].length.toLocaleString(locale())}</strong>
       </li>
     {/each}
   </ul>

@@ -7,28 +7,28 @@
   import { daysBetween } from '$admin/kit/time/wall';
   import { type Step, stepsOf } from './renewal-figures';
   import { deadline, type Renewal } from './renewal';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal';
 
   let { renewal, zone }: { renewal: Renewal; zone: string } = $props();
   const daysLeft = (until: string) => daysBetween(today(zone), dayKey(until, zone));
 
   function statusOf({ status, until }: Step): string {
-    if (status !== 'now' || !until) return word(`renew.step.${status}`);
-    if (renewal.paused) return word('renew.step.on_hold');
+    if (status !== 'now' || !until) return t(`renew.step.${status}`);
+    if (renewal.paused) return t('renew.step.on_hold');
     const n = daysLeft(until);
-    return n > 0 ? word('renew.step.days', { n }) : word('renew.step.today');
+    return n > 0 ? t('renew.step.days', { n }) : t('renew.step.today');
   }
 </script>
 
-<ol class="plain slip" aria-label={word('renew.steps')}>
+<ol class="plain slip" aria-label={t('renew.steps')}>
   {#each stepsOf(renewal, now()) as step (step.phase)}
     {@const when = step.until ?? step.from}
     <li data-status={step.status} aria-current={step.status === 'now' ? 'step' : undefined}>
-      <strong>{word(`renew.step.${step.phase}`)}</strong>
+      <strong>{t(`renew.step.${step.phase}`)}</strong>
       <span class={step.status === 'now' ? 'tag on' : 'vh'}>{statusOf(step)}</span>
       <div class="small dim">
-        {#if when}<Filled text={word(step.until ? 'renew.until' : 'renew.from')} when={deadline(when, zone)} />
-        {:else}{word('renew.no_date')}{/if}
+        {#if when}<Filled text={t(step.until ? 'renew.until' : 'renew.from')} when={deadline(when, zone)} />
+        {:else}{t('renew.no_date')}{/if}
       </div>
     </li>
   {/each}

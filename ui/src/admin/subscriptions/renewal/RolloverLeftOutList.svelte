@@ -1,10 +1,9 @@
 <!-- The subscribers whom a rollover leaves out, because they have not settled this season. -->
 <script lang="ts">
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { seatsIn } from '$admin/shared/desk/places';
   import type { Outcome } from './renewal';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal';
 
   let { outcome }: { outcome: Outcome } = $props();
   const PAGE = 20;
@@ -15,21 +14,21 @@
 
 {#if count}
   <section class="card" data-left-out>
-    <header><h2>{word('renew.left_out', { n: count })}</h2></header>
+    <header><h2>{t('renew.left_out', { n: count })}</h2></header>
     <ul class="plain todo">
-      <li class="dim">{word('renew.left_out.more')}</li>
+      <li class="dim">{t('renew.left_out.more')}</li>
       {#each parties.slice(0, most) as { name, seats, reason }, at (at)}
         <li>
           <div class="what"><strong>{name}</strong> <Exact text={seatsIn(seats).join(' · ')} /></div>
-          <span class="tag warn">{word(`renew.state.${STATES[reason]}`)}</span>
+          <span class="tag warn">{t(`renew.state.${STATES[reason]}`)}</span>
         </li>
       {/each}
       {#if parties.length <= most && count > parties.length}
-        <li class="dim">{word('renew.left_out.rest', { n: count - parties.length })}</li>
+        <li class="dim">{t('renew.left_out.rest', { n: count - parties.length })}</li>
       {/if}
     </ul>
     {#if parties.length > most}
-      <footer><button class="button" type="button" onclick={() => (most += PAGE)}>{say('more')}</button></footer>
+      <footer><button class="button" type="button" onclick={() => (most += PAGE)}>{t('more')}</button></footer>
     {/if}
   </section>
 {/if}

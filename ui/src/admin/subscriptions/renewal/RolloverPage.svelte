@@ -12,7 +12,7 @@
   import RolloverLeftOutList from './RolloverLeftOutList.svelte';
   import { type Outcome, readRenewal, renewalLink, rollOver } from './renewal';
   import UnusualSeatRightList from './UnusualSeatRightList.svelte';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal';
 
   let { subscription }: { subscription: Subscription } = $props();
   const KINDS = ['kept', 'substituted', 'moved', 'impossible'] as const;
@@ -50,53 +50,53 @@
     });
 </script>
 
-<Head title={word('renew.next')} back={{ href: `/admin/subscription/${from}`, name: subscription.name }} />
-<p class="lead">{word('renew.next.lead')}</p>
+<Head title={t('renew.next')} back={{ href: `/admin/subscription/${from}`, name: subscription.name }} />
+<p class="lead">{t('renew.next.lead')}</p>
 <div class="stack">
   {#if following.problem}<Refusal problem={following.problem} retry={following.reload} />
   {:else if later}
     <div class="slip above">
       {#if later.length}
         <label class="field">
-          <span>{word('renew.next.choose')}</span>
+          <span>{t('renew.next.choose')}</span>
           <select disabled={work.busy} bind:value={() => chosen?.id ?? '', choose}>
-            <option value="">{word('renew.choose')}</option>
+            <option value="">{t('renew.choose')}</option>
             {#each later as { id, name, dates } (id)}<option value={id}>{name} ({spanOf(dates)})</option>{/each}
           </select>
         </label>
-      {:else}<p>{word('renew.next.none')}</p>{/if}
+      {:else}<p>{t('renew.next.none')}</p>{/if}
       <a class="button" class:main={!later.length} href="/admin/subscriptions/new?after={from}">
-        {word('renew.next.create')}
+        {t('renew.next.create')}
       </a>
     </div>
   {/if}
   <div class="stack" aria-live="polite">
-    {#if isEarly}<p class="note warn">{word('renew.next.early', { span: spanOf(subscription.dates) })}</p>{/if}
+    {#if isEarly}<p class="note warn">{t('renew.next.early', { span: spanOf(subscription.dates) })}</p>{/if}
     {#if rolled.problem}<Refusal problem={rolled.problem} retry={rolled.reload} />
     {:else if chosen && result}
       <RolloverLeftOutList outcome={result} />
-      <p class="note good">{word('renew.next.done')}</p>
-      <a class="button main" href={renewalLink(chosen.id)}>{word('renew.go')}</a>
+      <p class="note good">{t('renew.next.done')}</p>
+      <a class="button main" href={renewalLink(chosen.id)}>{t('renew.go')}</a>
     {:else if chosen && rolled.current}
       {@const [outcome, renewal] = rolled.current}
       {@const n = KINDS.reduce((sum, kind) => sum + outcome[kind], 0)}
       {@const hasSome = everybody(renewal).rights > 0}
-      <h2>{word('renew.preview')}</h2>
+      <h2>{t('renew.preview')}</h2>
       <dl class="figures">
         {#each KINDS as kind (kind)}
           <div>
-            <dt>{word(`renew.outcome.${kind}`)}</dt>
+            <dt>{t(`renew.outcome.${kind}`)}</dt>
             <dd data-count>{outcome[kind].toLocaleString(locale())}</dd>
-            <dd>{word(`renew.outcome.${kind}.more`)}</dd>
+            <dd>{t(`renew.outcome.${kind}.more`)}</dd>
           </div>
         {/each}
       </dl>
       <UnusualSeatRightList rights={outcome.exceptions} />
       <RolloverLeftOutList {outcome} />
-      {#if hasSome}<p class="note">{word('renew.next.some')}</p>{/if}
+      {#if hasSome}<p class="note">{t('renew.next.some')}</p>{/if}
       {#if n || hasSome}
         <p class="note" class:warn={renewal.phase !== 'preparing'}>
-          {word(renewal.phase === 'preparing' ? 'renew.next.quiet' : 'renew.invited_at_once')}
+          {t(renewal.phase === 'preparing' ? 'renew.next.quiet' : 'renew.invited_at_once')}
         </p>
         {#if work.problem}<Refusal problem={work.problem} />{/if}
         <button
@@ -105,11 +105,11 @@
           aria-disabled={work.busy}
           onclick={() => work.busy || confirm(chosen.id)}
         >
-          {hasSome ? word('renew.next.rest') : word('renew.next.do', { n })}
+          {hasSome ? t('renew.next.rest') : t('renew.next.do', { n })}
         </button>
-        {#if work.busy}<label class="row"><progress></progress>{word('renew.working')}</label>{/if}
-      {:else}<p class="note">{word('renew.next.nobody')}</p>{/if}
-    {:else if chosen}<label class="row"><progress></progress>{word('renew.working')}</label>{/if}
+        {#if work.busy}<label class="row"><progress></progress>{t('renew.working')}</label>{/if}
+      {:else}<p class="note">{t('renew.next.nobody')}</p>{/if}
+    {:else if chosen}<label class="row"><progress></progress>{t('renew.working')}</label>{/if}
   </div>
 </div>
 

@@ -6,7 +6,7 @@
   import { Query } from '$admin/kit/query.svelte';
   import { countOf } from './renewal-figures';
   import { deadline, type Renewal, renewalLink } from './renewal';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal';
 
   let { zone }: { zone: string } = $props();
   const EVERY_MS = 60_000;
@@ -20,7 +20,7 @@
 
 {#if running.length}
   <section class="card" data-renewals>
-    <header><h2>{word('renew.running')}</h2></header>
+    <header><h2>{t('renew.running')}</h2></header>
     <ul class="plain todo">
       {#each running as renewal (renewal.package)}
         {@const { answer_by, swaps_until, untold } = renewal}
@@ -29,14 +29,14 @@
         <li>
           <div>
             <a href={renewalLink(renewal.package)}><strong>{renewal.name}</strong></a>
-            <div>{word('renew.running.undecided', { undecided: countOf(renewal, 'undecided').rights, all })}</div>
+            <div>{t('renew.running.undecided', { undecided: countOf(renewal, 'undecided').rights, all })}</div>
             <div class="small dim">
-              {#if untold}{word('renew.untold', { n: untold })}.{/if}
-              {#if moving}{word('renew.swaps.asked', { n: moving })}{/if}
+              {#if untold}{t('renew.untold', { n: untold })}.{/if}
+              {#if moving}{t('renew.swaps.asked', { n: moving })}{/if}
               {#if isAhead(answer_by)}
-                <Filled text={word('renew.running.until')} when={deadline(answer_by, zone)} />
+                <Filled text={t('renew.running.until')} when={deadline(answer_by, zone)} />
               {:else if moving && isAhead(swaps_until)}
-                <Filled text={word('renew.swaps.until')} when={deadline(swaps_until, zone)} />
+                <Filled text={t('renew.swaps.until')} when={deadline(swaps_until, zone)} />
               {/if}
             </div>
           </div>

@@ -10,8 +10,6 @@
   import ReplaceLinkButton from '$admin/shared/customers/ReplaceLinkButton.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
-  import { tell } from 'texts:admin';
-  import { word as subscriptions } from 'texts:admin-subscriptions';
   import { remarksOn, unsoldIn, wantedBy, whyUntold } from './seat-right-text';
   import type { LiveRenewal } from './live-renewal.svelte';
   import {
@@ -31,7 +29,7 @@
   import SeatRightStateBadge from './SeatRightStateBadge.svelte';
   import SeatRightTicketsDialog from './SeatRightTicketsDialog.svelte';
   import SeatWishEditDialog from './SeatWishEditDialog.svelte';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin+admin-renewal+admin-subscriptions';
 
   type Question = 'told' | 'keep' | 'pause' | 'end' | 'leave' | 'undo' | 'bring_back';
   let { live, renewal, listed, onclose }: { live: LiveRenewal; renewal: Renewal; listed: Right; onclose: () => void } =
@@ -71,7 +69,7 @@
   }
   async function changed(): Promise<void> {
     await read();
-    said = word('renew.saved');
+    said = t('renew.saved');
     void live.reload();
     await back();
   }
@@ -94,69 +92,69 @@
       <SeatRightStateBadge {right} />
     </div>
     <dl class="pairs">
-      <dt>{word('renew.seats')}</dt>
+      <dt>{t('renew.seats')}</dt>
       <dd>
         <Exact text={seatsOf(right) || wantedBy(right, live.house?.tiers ?? [])} />
         {#each remarksOn(right) as remark (remark)}<div class="small dim">{remark}</div>{/each}
       </dd>
-      {#if right.price}<dt>{subscriptions('subs.price')}</dt>
+      {#if right.price}<dt>{t('subs.price')}</dt>
         <dd><Exact text={money(right.price)} /></dd>{/if}
-      <dt>{word(right.origin === 'waitlist' ? 'renew.since.short' : 'renew.since')}</dt>
+      <dt>{t(right.origin === 'waitlist' ? 'renew.since.short' : 'renew.since')}</dt>
       <dd>{yearOf(right.since, live.zone)}</dd>
-      {#if right.answer_by && standing === 'open'}<dt>{word('renew.form.answerBy')}</dt>
+      {#if right.answer_by && standing === 'open'}<dt>{t('renew.form.answerBy')}</dt>
         <dd><Exact text={deadline(right.answer_by, live.zone)} /></dd>{/if}
-      <dt>{word('renew.email')}</dt>
-      <dd>{right.email || word('renew.email.none')}</dd>
-      {#if right.wishes?.length}<dt>{word('renew.wishes')}</dt>
+      <dt>{t('renew.email')}</dt>
+      <dd>{right.email || t('renew.email.none')}</dd>
+      {#if right.wishes?.length}<dt>{t('renew.wishes')}</dt>
         <dd>
           {#each right.wishes as { label, difference }, at (at)}<div>
               {at + 1}. {label}
               {#if difference?.amount}<span class="dim">(<Exact text={signed(difference)} />)</span>{/if}
             </div>{/each}
         </dd>{/if}
-      {#if code && standing !== 'draft'}<dt>{word('renew.code')}</dt>
+      {#if code && standing !== 'draft'}<dt>{t('renew.code')}</dt>
         <dd><Exact text={code} /></dd>{/if}
     </dl>
     {#each right.unsold ?? [] as date (date.showtime)}
-      <p class="note warn">{unsoldIn(date)} <a href="/admin/house/{date.showtime}">{word('renew.unsold.open')}</a></p>
+      <p class="note warn">{unsoldIn(date)} <a href="/admin/house/{date.showtime}">{t('renew.unsold.open')}</a></p>
     {/each}
     {#if right.former_price && standing === 'open'}
-      <p class="note"><Filled text={word('renew.dearer')} price={money(right.former_price)} /></p>
+      <p class="note"><Filled text={t('renew.dearer')} price={money(right.former_price)} /></p>
     {/if}
-    {#if right.awaits_restore}<p class="note warn">{word('renew.awaits_restore')}</p>
+    {#if right.awaits_restore}<p class="note warn">{t('renew.awaits_restore')}</p>
     {:else if right.untold}
       <div class="note warn">
-        <p>{whyUntold(right)} {word('renew.untold.ways')}</p>
+        <p>{whyUntold(right)} {t('renew.untold.ways')}</p>
         {#if may('sell')}
           <div class="row">
-            <button class="button" type="button" onclick={() => (asks = 'told')}>{word('renew.ask.told')}</button>
-            {#if right.has_postal_address}<a class="button" href="/admin/post">{tell('nav.post')}</a>{/if}
+            <button class="button" type="button" onclick={() => (asks = 'told')}>{t('renew.ask.told')}</button>
+            {#if right.has_postal_address}<a class="button" href="/admin/post">{t('nav.post')}</a>{/if}
             {#if right.customer}
-              <a class="button" href="/admin/customer/{right.customer}">{word('renew.untold.address')}</a>
+              <a class="button" href="/admin/customer/{right.customer}">{t('renew.untold.address')}</a>
             {/if}
           </div>
         {/if}
       </div>
-    {:else if right.overdue}<p class="note warn">{word('renew.overdue')}</p>
-    {:else if right.uninvoiced}<p class="note warn">{word('renew.uninvoiced')}</p>
-    {:else if right.cancelling}<p class="note warn">{word('renew.cancelling')}</p>
-    {:else if right.continues && standing === 'open'}<p class="note">{word('renew.continues')}</p>
-    {:else if standing === 'draft'}<p class="note">{word('renew.draft')}</p>{/if}
+    {:else if right.overdue}<p class="note warn">{t('renew.overdue')}</p>
+    {:else if right.uninvoiced}<p class="note warn">{t('renew.uninvoiced')}</p>
+    {:else if right.cancelling}<p class="note warn">{t('renew.cancelling')}</p>
+    {:else if right.continues && standing === 'open'}<p class="note">{t('renew.continues')}</p>
+    {:else if standing === 'draft'}<p class="note">{t('renew.draft')}</p>{/if}
     {#if work.problem}<Refusal problem={work.problem} />{/if}
     {#if may('sell')}
       <div class="row">
-        {#if can.hold}<a class="button main" href={deskLink(right)}>{word('renew.keep_and_pay')}</a>{/if}
+        {#if can.hold}<a class="button main" href={deskLink(right)}>{t('renew.keep_and_pay')}</a>{/if}
         {#if can.move && hasPlan}<button class="button" type="button" onclick={() => (asks = 'wishes')}>
-            {word('renew.ask.move')}
+            {t('renew.ask.move')}
           </button>{/if}
         {#each questions as question (question)}<button class="button" type="button" onclick={() => (asks = question)}>
-            {word(`renew.ask.${question}`)}
+            {t(`renew.ask.${question}`)}
           </button>{/each}
         {#if canReseat}<button class="button" type="button" onclick={() => (asks = 'seats')}>
-            {word('renew.reseat')}
+            {t('renew.reseat')}
           </button>{/if}
         {#if canChangeTickets}<button class="button" type="button" onclick={() => (asks = 'tickets')}>
-            {word('renew.tickets')}
+            {t('renew.tickets')}
           </button>{/if}
       </div>
     {/if}
@@ -164,9 +162,9 @@
       {#if code && standing !== 'draft'}<button
           class="button quiet"
           type="button"
-          onclick={async () => (said = (await copy(link)) ? word('renew.link.copied') : link)}
+          onclick={async () => (said = (await copy(link)) ? t('renew.link.copied') : link)}
         >
-          {word('renew.link')}
+          {t('renew.link')}
         </button>{/if}
       {#if may('sell') && code && standing !== 'draft'}
         <ReplaceLinkButton of="right" id={right.id} email={right.email} ondone={() => work.do(read)} />
@@ -176,15 +174,15 @@
           type="button"
           onclick={() => work.do(() => saveLetters(right.package, right.name, `?right=${right.id}`))}
         >
-          {word('renew.letter')}
+          {t('renew.letter')}
         </button>{/if}
       {#if may('sell') && right.customer}<a class="button quiet" href="/admin/customer/{right.customer}">
-          {word('renew.customer')}
+          {t('renew.customer')}
         </a>{/if}
       {#if right.order}<a class="button quiet" href="/admin/order/{right.order.id}">
-          {word('renew.order')}
+          {t('renew.order')}
         </a>{/if}
-      <button class="button push" type="button" onclick={() => sheet.close()}>{word('renew.close')}</button>
+      <button class="button push" type="button" onclick={() => sheet.close()}>{t('renew.close')}</button>
     </div>
     <p role="status" class:vh={!said}>{said}</p>
   </div>
@@ -197,12 +195,17 @@
     ondone={changed}
     onno={back}
   />
-{:else if asks === 'wishes'}{#if live.house}<SeatWishEditDialog {right} house={live.house} ondone={changed} onno={back} />{/if}
+{:else if asks === 'wishes'}{#if live.house}<SeatWishEditDialog
+      {right}
+      house={live.house}
+      ondone={changed}
+      onno={back}
+    />{/if}
 {:else if asks}
   {@const question = asks}
   <Confirm
-    title={word(`renew.sure.${question}`, { name: right.name })}
-    does={word(`renew.do.${question}`)}
+    title={t(`renew.sure.${question}`, { name: right.name })}
+    does={t(`renew.do.${question}`)}
     grave={question === 'end' || question === 'leave'}
     busy={work.busy}
     onyes={() => confirm(question)}
@@ -213,13 +216,13 @@
     </p>
     {#if question === 'told' && right.answer_by_if_told}
       <p>
-        {#if right.phone}<Filled text={word('renew.untold.phone')} phone={right.phone} />{/if}
-        <Filled text={word('renew.sure.told.by')} when={deadline(right.answer_by_if_told, live.zone)} />
+        {#if right.phone}<Filled text={t('renew.untold.phone')} phone={right.phone} />{/if}
+        <Filled text={t('renew.sure.told.by')} when={deadline(right.answer_by_if_told, live.zone)} />
       </p>
     {/if}
     <p>
-      {word(`renew.sure.${question}.more`)}
-      {#if question === 'bring_back'}{word(right.email ? 'renew.offer.email' : 'renew.offer.letter', {
+      {t(`renew.sure.${question}.more`)}
+      {#if question === 'bring_back'}{t(right.email ? 'renew.offer.email' : 'renew.offer.letter', {
           days: renewal.offer_days ?? 0,
         })}{/if}
     </p>

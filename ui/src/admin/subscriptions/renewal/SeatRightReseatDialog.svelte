@@ -6,7 +6,7 @@
   import SubscriptionSeatPicker from './SubscriptionSeatPicker.svelte';
   import { howOffered, obstacleOf } from './seat-right-text';
   import { offer, type Renewal, type Right, seatsOf } from './renewal';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal';
 
   let {
     right,
@@ -20,15 +20,15 @@
 </script>
 
 <Confirm
-  title={word('renew.reseat.title', { name: right.name })}
+  title={t('renew.reseat.title', { name: right.name })}
   titleId="reseat-title"
-  does={word('renew.reseat.do')}
+  does={t('renew.reseat.do')}
   ready={chosen.length === count}
   busy={work.busy}
   onyes={() => work.do(() => offer(right.id, { places: chosen }).then(ondone))}
   {onno}
 >
-  {#if seatsOf(right)}<p>{word('renew.now', { seats: seatsOf(right) })} {obstacleOf(right)}</p>{/if}
+  {#if seatsOf(right)}<p>{t('renew.now', { seats: seatsOf(right) })} {obstacleOf(right)}</p>{/if}
   <SubscriptionSeatPicker subscription={right.package} {count} bind:chosen />
   <p class="dim">{howOffered(right, renewal)}</p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}

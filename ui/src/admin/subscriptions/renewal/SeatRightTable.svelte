@@ -2,12 +2,11 @@
 <script lang="ts">
   import { money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
-  import { word as subscriptions } from 'texts:admin-subscriptions';
   import DataTable from '$admin/kit/DataTable.svelte';
   import { type Filter, FILTERS, found } from './renewal-figures';
   import { type Right, seatsOf, yearOf } from './renewal';
   import SeatRightStateBadge from './SeatRightStateBadge.svelte';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal+admin-subscriptions';
 
   type Props = { rights: Right[]; zone: string; filter: Filter | ''; onopen: (right: Right) => void };
   let { rights, zone, filter = $bindable(), onopen }: Props = $props();
@@ -21,26 +20,26 @@
     class="input"
     type="search"
     autocomplete="off"
-    aria-label={word('renew.find')}
-    placeholder={word('renew.find')}
+    aria-label={t('renew.find')}
+    placeholder={t('renew.find')}
     bind:value={search}
   />
-  <select class="input" aria-label={word('renew.filter')} bind:value={filter}>
-    <option value="">{word('renew.group.all')}</option>
-    {#each FILTERS as one (one)}<option value={one}>{word(`renew.group.${one}`)}</option>{/each}
+  <select class="input" aria-label={t('renew.filter')} bind:value={filter}>
+    <option value="">{t('renew.group.all')}</option>
+    {#each FILTERS as one (one)}<option value={one}>{t(`renew.group.${one}`)}</option>{/each}
   </select>
-  <span class="dim push" role="status">{subscriptions('subs.subscribers', { n: shown.length })}</span>
+  <span class="dim push" role="status">{t('subs.subscribers', { n: shown.length })}</span>
 </div>
 <DataTable
   columns={[
-    subscriptions('subs.subscriber'),
-    word('renew.seats'),
-    word('renew.since.short'),
-    { name: subscriptions('subs.price'), class: 'n' },
-    subscriptions('subs.state'),
+    t('subs.subscriber'),
+    t('renew.seats'),
+    t('renew.since.short'),
+    { name: t('subs.price'), class: 'n' },
+    t('subs.state'),
   ]}
   rows={shown}
-  empty={word('renew.find.none')}
+  empty={t('renew.find.none')}
   pageSize={PAGE}
 >
   {#snippet row(right)}
@@ -51,7 +50,7 @@
         </button>
       </th>
       <td class="whole"><Exact text={seatsOf(right)} /></td>
-      <td data-name={word('renew.since.short')}>{yearOf(right.since, zone)}</td>
+      <td data-name={t('renew.since.short')}>{yearOf(right.since, zone)}</td>
       <td class="n"><Exact text={right.price ? money(right.price) : '–'} /></td>
       <td><SeatRightStateBadge {right} /></td>
     </tr>

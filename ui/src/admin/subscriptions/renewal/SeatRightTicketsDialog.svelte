@@ -8,7 +8,7 @@
   import { howOffered } from './seat-right-text';
   import { faultOf, membersOf, offerOf, type Price, typeOf } from './party';
   import { offer, type Renewal, type Right } from './renewal';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal';
 
   type Props = { right: Right; renewal: Renewal; prices: Price[]; ondone: () => Promise<void>; onno: () => void };
   let { right, renewal, prices, ondone, onno }: Props = $props();
@@ -22,21 +22,21 @@
 </script>
 
 <Confirm
-  title={word('renew.tickets.title', { name: right.name })}
+  title={t('renew.tickets.title', { name: right.name })}
   titleId="tickets-title"
-  does={word('renew.tickets.do')}
+  does={t('renew.tickets.do')}
   ready={isChanged && !fault}
   busy={work.busy}
   onyes={() => work.do(() => offer(right.id, offerOf(members)).then(ondone))}
   {onno}
 >
-  <p>{word('renew.tickets.lead')}</p>
+  <p>{t('renew.tickets.lead')}</p>
   {#each members as member, nth (nth)}
     <div class="row">
       <label class="check"><input type="checkbox" bind:checked={member.stays} /><Exact text={member.label} /></label>
       <div class="field push">
         <select
-          aria-label={word('renew.tickets.type', { seat: member.label })}
+          aria-label={t('renew.tickets.type', { seat: member.label })}
           disabled={!member.stays || member.prices.length < 2}
           bind:value={member.type}
         >
@@ -49,7 +49,7 @@
       </div>
     </div>
   {/each}
-  {#if fault}<p class="note warn" role="alert">{word(`renew.tickets.${fault}`)}</p>{/if}
+  {#if fault}<p class="note warn" role="alert">{t(`renew.tickets.${fault}`)}</p>{/if}
   <p class="dim">{howOffered(right, renewal)}</p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>

@@ -7,10 +7,9 @@
   import { seatsIn } from '$admin/shared/desk/places';
   import { WISHES_MAX } from '$admin/kit/limits';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { tell } from 'texts:admin';
   import SubscriptionSeatPicker from './SubscriptionSeatPicker.svelte';
   import { answer, type Right, seatsOf, type Wish } from './renewal';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin+admin-renewal';
 
   let { right, house, ondone, onno }: { right: Right; house: House; ondone: () => Promise<void>; onno: () => void } =
     $props();
@@ -50,15 +49,15 @@
 </script>
 
 <Confirm
-  title={word('renew.wishes.title', { name: right.name })}
+  title={t('renew.wishes.title', { name: right.name })}
   titleId="wishes-title"
-  does={word('renew.wishes.do', { n: all.length })}
+  does={t('renew.wishes.do', { n: all.length })}
   ready={all.length > 0}
   busy={work.busy}
   onyes={save}
   {onno}
 >
-  <p>{word('renew.now', { seats: seatsOf(right) })} {word('renew.wishes.lead')}</p>
+  <p>{t('renew.now', { seats: seatsOf(right) })} {t('renew.wishes.lead')}</p>
   {#if wishes.length}
     <ol class="plain todo card">
       {#each wishes as wish, at (wish)}
@@ -70,36 +69,36 @@
             aria-describedby="wish-{at}"
             onclick={() => (wishes = wishes.filter((other) => other !== wish))}
           >
-            {tell('waitlist.remove')}
+            {t('waitlist.remove')}
           </button>
         </li>
       {/each}
     </ol>
   {/if}
   {#if wishes.length < WISHES_MAX}
-    <h3>{word('renew.wishes.nth', { nth: wishes.length + 1 })}</h3>
+    <h3>{t('renew.wishes.nth', { nth: wishes.length + 1 })}</h3>
     <div class="either">
       <button type="button" aria-pressed={!isExact} onclick={() => (isExact = false)}>
-        {word('renew.wishes.part')}
+        {t('renew.wishes.part')}
       </button>
       <button type="button" aria-pressed={isExact} onclick={() => (isExact = true)}>
-        {word('renew.wishes.exact')}
+        {t('renew.wishes.exact')}
       </button>
     </div>
     {#if isExact}<SubscriptionSeatPicker subscription={right.package} count={right.seats.length} bind:chosen={places} />
     {:else}
       <div class="fields">
         <label class="field">
-          <span>{word('renew.band')}</span>
+          <span>{t('renew.band')}</span>
           <select bind:value={tier}>
-            <option value="">{word('renew.any')}</option>
+            <option value="">{t('renew.any')}</option>
             {#each house.tiers as { id, name } (id)}<option value={id}>{name}</option>{/each}
           </select>
         </label>
         <label class="field">
-          <span>{word('renew.section')}</span>
+          <span>{t('renew.section')}</span>
           <select bind:value={section}>
-            <option value="">{word('renew.any')}</option>
+            <option value="">{t('renew.any')}</option>
             {#each sections as { id, name } (id)}<option value={id}>{name}</option>{/each}
           </select>
         </label>
@@ -111,7 +110,7 @@
         aria-disabled={!next}
         onclick={() => next && add()}
       >
-        {word('renew.wishes.add')}
+        {t('renew.wishes.add')}
       </button>{/if}
   {/if}
   {#if work.problem}<Refusal problem={work.problem} />{/if}

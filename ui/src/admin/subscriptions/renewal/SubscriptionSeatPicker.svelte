@@ -7,8 +7,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import SeatLegend from '$admin/shared/showtimes/SeatLegend.svelte';
   import { LiveRenewalSeats } from '$admin/subscriptions/packages/live-seats.svelte';
-  import { word as subscriptions } from 'texts:admin-subscriptions';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal+admin-subscriptions';
 
   /** `chosen` are the ids of the seats. */
   type Props = { subscription: string; count: number; chosen: string[] };
@@ -54,14 +53,14 @@
     />
     <SeatLegend
       labels={{
-        free: subscriptions('subs.legend.free'),
-        sold: subscriptions('subs.legend.sold'),
-        blocked: word('renew.legend.blocked'),
+        free: t('subs.legend.free'),
+        sold: t('subs.legend.sold'),
+        blocked: t('renew.legend.blocked'),
       }}
     />
   </div>
   <details bind:open={isListed}>
-    <summary>{word('renew.seats.list')}</summary>
+    <summary>{t('renew.seats.list')}</summary>
     {#if isListed}<SeatList
         {house}
         section={live.section}
@@ -75,7 +74,7 @@
         ontell={(text) => (said = text)}
       />{/if}
   </details>
-  <p role="status">{word('renew.seats.chosen', { chosen: chosen.length, all: count })} <strong>{names}</strong></p>
+  <p role="status">{t('renew.seats.chosen', { chosen: chosen.length, all: count })} <strong>{names}</strong></p>
   <p class="vh" role="status">{said}</p>
 {:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
 

@@ -1,6 +1,5 @@
 <!-- The customers who wait for a subscription, in the order in which they are offered seats that come free. -->
 <script lang="ts">
-  import { say } from '$lib/i18n/words.svelte';
   import type { House } from '$domain/seat-map/house';
   import CustomerChooseDialog from '$admin/shared/customers/CustomerChooseDialog.svelte';
   import type { Customer } from '$admin/shared/customers/customer';
@@ -8,18 +7,17 @@
   import { may } from '$admin/shared/session/session.svelte';
   import type { Subscription } from '$admin/shared/subscriptions/subscription';
   import SubscriptionTabs from '$admin/subscriptions/packages/SubscriptionTabs.svelte';
-  import { tell } from 'texts:admin';
   import { wantedBy } from './seat-right-text';
   import type { LiveRenewal } from './live-renewal.svelte';
   import SeatRightDialog from './SeatRightDialog.svelte';
   import { joinWaitlist, type Renewal, type Right } from './renewal';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin+admin-renewal';
 
   type Props = { live: LiveRenewal; subscription: Subscription; renewal: Renewal; rights: Right[] };
   let { live, subscription, renewal, rights }: Props = $props();
   const PAGE = 50;
   const SEATS_MAX = 10;
-  const back = may('manage') ? { href: '/admin/subscriptions', name: tell('nav.packages') } : undefined;
+  const back = may('manage') ? { href: '/admin/subscriptions', name: t('nav.packages') } : undefined;
   let most = $state(PAGE);
   let opened: Right | undefined = $state.raw();
   let wanted: { quantity: number; accessible: number; tier: string } | undefined = $state();
@@ -36,17 +34,17 @@
 
 <Head title={subscription.name} {back} />
 <SubscriptionTabs id={live.id} current="waitlist" />
-<p class="lead">{word('renew.wait.hint')}</p>
+<p class="lead">{t('renew.wait.hint')}</p>
 <section class="card" data-waitlist>
   <header>
-    <h2>{tell('waitlist')}</h2>
+    <h2>{t('waitlist')}</h2>
     <span class="dim">{waiting.length}</span>
     {#if may('sell')}<button
         class="button push"
         type="button"
         onclick={() => (wanted = { quantity: 2, accessible: 0, tier: '' })}
       >
-        {word('renew.wait.add')}
+        {t('renew.wait.add')}
       </button>{/if}
   </header>
   <ol class="plain todo">
@@ -56,25 +54,25 @@
         <button class="button quiet" type="button" onclick={() => (opened = right)}>{right.name || right.email}</button>
         <span class="small dim push">{wantedBy(right, tiers)}</span>
       </li>
-    {:else}<li class="dim">{word('renew.wait.none')}</li>{/each}
+    {:else}<li class="dim">{t('renew.wait.none')}</li>{/each}
   </ol>
   {#if waiting.length > most}<footer>
-      <button class="button" type="button" onclick={() => (most += PAGE)}>{say('more')}</button>
+      <button class="button" type="button" onclick={() => (most += PAGE)}>{t('more')}</button>
     </footer>{/if}
 </section>
 {#if opened}<SeatRightDialog {live} {renewal} listed={opened} onclose={() => (opened = undefined)} />{/if}
 {#if wanted}
   <CustomerChooseDialog
-    title={word('renew.wait.title')}
-    does={word('renew.wait.do')}
-    hint={word('renew.wait.hint')}
+    title={t('renew.wait.title')}
+    does={t('renew.wait.do')}
+    hint={t('renew.wait.hint')}
     mayAdd
     onchosen={add}
     onno={() => (wanted = undefined)}
   >
     <div class="fields">
       <label class="field">
-        <span>{word('renew.seats')}</span><input
+        <span>{t('renew.seats')}</span><input
           type="number"
           required
           min="1"
@@ -83,7 +81,7 @@
         />
       </label>
       <label class="field">
-        <span>{word('renew.wait.accessible')}</span><input
+        <span>{t('renew.wait.accessible')}</span><input
           type="number"
           required
           min="0"
@@ -92,9 +90,9 @@
         />
       </label>
       <label class="field">
-        <span>{word('renew.band')}</span>
+        <span>{t('renew.band')}</span>
         <select bind:value={wanted.tier}>
-          <option value="">{word('renew.any')}</option>
+          <option value="">{t('renew.any')}</option>
           {#each tiers as { id, name } (id)}<option value={id}>{name}</option>{/each}
         </select>
       </label>

@@ -10,13 +10,12 @@
   import Head from '$admin/shared/navigation/Head.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import type { Subscription } from '$admin/shared/subscriptions/subscription';
-  import { word as subscriptions } from 'texts:admin-subscriptions';
   import { countOf } from './renewal-figures';
   import type { LiveRenewal } from './live-renewal.svelte';
   import { deadline, type Renewal, renewalLink, seatNames, signed, swap, type Swaps, yearOf } from './renewal';
   import SwapRoundSeatMap from './SwapRoundSeatMap.svelte';
   import { numbered } from './swaps';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal+admin-subscriptions';
 
   let { live, subscription, renewal }: { live: LiveRenewal; subscription: Subscription; renewal: Renewal } = $props();
   const work = new Work();
@@ -42,17 +41,17 @@
     asks = false;
   }
   function titleOf({ kind, moves: { length: n } }: Swaps['chains'][number]): string {
-    return word(kind === 'ring' && n === 2 ? 'renew.swaps.pair' : `renew.swaps.${kind}`, { n });
+    return t(kind === 'ring' && n === 2 ? 'renew.swaps.pair' : `renew.swaps.${kind}`, { n });
   }
 </script>
 
-<Head title={word('renew.step.swap_round')} back={{ href: renewalLink(live.id), name: subscription.name }}>
+<Head title={t('renew.step.swap_round')} back={{ href: renewalLink(live.id), name: subscription.name }}>
   {#snippet sub()}{#if swaps}<span class="tag" class:ok={swaps.applied}>
-        {word(swaps.applied ? 'renew.swaps.applied' : 'renew.preview')}
+        {t(swaps.applied ? 'renew.swaps.applied' : 'renew.preview')}
       </span>{/if}{/snippet}
 </Head>
 {#if work.problem}<Refusal problem={work.problem} retry={load} />
-{:else if hasChanged}<p class="note warn" role="alert">{word('renew.swaps.changed')}</p>{/if}
+{:else if hasChanged}<p class="note warn" role="alert">{t('renew.swaps.changed')}</p>{/if}
 {#if swaps}
   {@const { plan, applied, closed, to_collect, less } = swaps}
   {@const round = numbered(swaps)}
@@ -60,57 +59,55 @@
   {@const firsts = moves.filter(({ wish }) => wish === 1).length}
   {#if asked}
     <p class="note" role="status">
-      {applied
-        ? word(closed ? 'renew.swaps.done' : 'renew.swaps.partly', { n: moves.length })
-        : word('renew.swaps.lead')}
+      {applied ? t(closed ? 'renew.swaps.done' : 'renew.swaps.partly', { n: moves.length }) : t('renew.swaps.lead')}
     </p>
     <dl class="figures">
       <div>
-        <dt>{word('renew.swaps.moving')}</dt>
-        <dd data-figure>{word('renew.swaps.of', { moving: moves.length, asked })}</dd>
-        <dd>{word('renew.swaps.moving.more')}</dd>
+        <dt>{t('renew.swaps.moving')}</dt>
+        <dd data-figure>{t('renew.swaps.of', { moving: moves.length, asked })}</dd>
+        <dd>{t('renew.swaps.moving.more')}</dd>
       </div>
       <div>
-        <dt>{word('renew.swaps.first')}</dt>
+        <dt>{t('renew.swaps.first')}</dt>
         <dd data-figure>{firsts}</dd>
-        {#if moves.length > firsts}<dd>{word('renew.swaps.first.more', { n: moves.length - firsts })}</dd>{/if}
+        {#if moves.length > firsts}<dd>{t('renew.swaps.first.more', { n: moves.length - firsts })}</dd>{/if}
       </div>
       <div>
-        <dt>{word('renew.swaps.staying')}</dt>
+        <dt>{t('renew.swaps.staying')}</dt>
         <dd data-figure>{asked - moves.length}</dd>
       </div>
       <div>
-        <dt>{word('renew.swaps.difference')}</dt>
+        <dt>{t('renew.swaps.difference')}</dt>
         <dd data-figure><Exact text={signed({ ...less, amount: to_collect.amount - less.amount })} /></dd>
         <dd>
-          <Filled text={word('renew.swaps.difference.more')} more={money(to_collect, true)} less={money(less, true)} />
+          <Filled text={t('renew.swaps.difference.more')} more={money(to_collect, true)} less={money(less, true)} />
         </dd>
       </div>
     </dl>
     <div class="cols even">
       {#if house?.count}
         <section class="card">
-          <header><h2>{subscriptions('subs.view.plan')}</h2></header>
+          <header><h2>{t('subs.view.plan')}</h2></header>
           <SwapRoundSeatMap {house} {round} {picked} />
         </section>
       {/if}
       <section class="card">
-        <header><h2>{word('renew.swaps.who')}</h2></header>
+        <header><h2>{t('renew.swaps.who')}</h2></header>
         <div class="table-scroll" tabindex="-1">
           <table class="list-table cards">
             <thead>
               <tr>
-                <th scope="col">{subscriptions('subs.subscriber')}</th>
-                <th scope="col">{word('renew.seats')}</th>
-                <th scope="col" class="n">{word('renew.swaps.choice')}</th>
-                <th scope="col" class="n">{subscriptions('subs.price')}</th>
+                <th scope="col">{t('subs.subscriber')}</th>
+                <th scope="col">{t('renew.seats')}</th>
+                <th scope="col" class="n">{t('renew.swaps.choice')}</th>
+                <th scope="col" class="n">{t('subs.price')}</th>
               </tr>
             </thead>
             {#snippet who({ number, name, since }: { number: number; name: string; since: string })}
               <th scope="row" class="whole">
                 <span class="number">{number}</span>
                 {name}
-                <div class="small dim since">{word('renew.since.short')} {yearOf(since, zone)}</div>
+                <div class="small dim since">{t('renew.since.short')} {yearOf(since, zone)}</div>
               </th>
             {/snippet}
             {#each groups as chain, at (at)}
@@ -122,7 +119,7 @@
                   <th scope="rowgroup" colspan="4" class="whole">
                     {titleOf(chain)}
                     {#if chain.failed}<span class="bad">
-                        · {word('renew.swaps.failed', { why: chain.failed })}
+                        · {t('renew.swaps.failed', { why: chain.failed })}
                       </span>{/if}
                   </th>
                 </tr>
@@ -133,10 +130,10 @@
                       <span class="dim"><Exact text={seatNames(move.from)} /></span><br />→
                       <strong><Exact text={seatNames(move.to)} /></strong>
                     </td>
-                    <td class="n" data-name={word('renew.swaps.choice')}>{move.wish}</td>
+                    <td class="n" data-name={t('renew.swaps.choice')}>{move.wish}</td>
                     <td class="n">
                       {#if move.difference.amount}<Exact text={signed(move.difference)} />{:else}<span class="dim">
-                          {word('renew.swaps.same')}
+                          {t('renew.swaps.same')}
                         </span>{/if}
                     </td>
                   </tr>
@@ -145,13 +142,13 @@
             {/each}
             {#if stays.length}
               <tbody class="stays">
-                <tr class="group"><th scope="rowgroup" colspan="4" class="whole">{word('renew.swaps.staying')}</th></tr>
+                <tr class="group"><th scope="rowgroup" colspan="4" class="whole">{t('renew.swaps.staying')}</th></tr>
                 {#each stays as one (one.right)}
                   <tr>
                     {@render who(one)}
                     <td colspan="3" class="whole">
                       <Exact text={seatNames(one.seats)} />
-                      <span class="small dim">· {word('renew.swaps.no_choice')}</span>
+                      <span class="small dim">· {t('renew.swaps.no_choice')}</span>
                     </td>
                   </tr>
                 {/each}
@@ -162,38 +159,38 @@
       </section>
     </div>
   {:else}<div class="card empty">
-      <h2>{word(applied || isOver ? 'renew.swaps.over' : 'renew.swaps.nobody')}</h2>
+      <h2>{t(applied || isOver ? 'renew.swaps.over' : 'renew.swaps.nobody')}</h2>
     </div>{/if}
   <div class="slip row foot">
     {#if !applied && isEarly && renewal.answer_by}
       <p>
-        <strong>{word('renew.swaps.early', { when: deadline(renewal.answer_by, zone) })}</strong><br />
-        <span class="dim">{word('renew.swaps.early.more', { n: countOf(renewal, 'undecided').rights })}</span>
+        <strong>{t('renew.swaps.early', { when: deadline(renewal.answer_by, zone) })}</strong><br />
+        <span class="dim">{t('renew.swaps.early.more', { n: countOf(renewal, 'undecided').rights })}</span>
       </p>
     {:else if !applied && !isOver && renewal.swaps_until}<p>
-        {word('renew.swaps.until', { when: deadline(renewal.swaps_until, zone) })}
+        {t('renew.swaps.until', { when: deadline(renewal.swaps_until, zone) })}
       </p>{/if}
     {#if applied && !closed}
-      <p role="alert">{word('renew.swaps.unfinished')}</p>
-      <button class="button main" type="button" onclick={load}>{word('renew.swaps.preview')}</button>
+      <p role="alert">{t('renew.swaps.unfinished')}</p>
+      <button class="button main" type="button" onclick={load}>{t('renew.swaps.preview')}</button>
     {/if}
-    <a class="button push" class:main={applied && closed} href={renewalLink(live.id)}>{word('renew.back')}</a>
+    <a class="button push" class:main={applied && closed} href={renewalLink(live.id)}>{t('renew.back')}</a>
     {#if !applied && !isOver}
       <button class="button main" type="button" disabled={isEarly || work.busy} onclick={() => (asks = true)}>
-        {moves.length ? word('renew.swaps.do', { n: moves.length }) : word('renew.swaps.end')}…
+        {moves.length ? t('renew.swaps.do', { n: moves.length }) : t('renew.swaps.end')}…
       </button>
     {/if}
   </div>
   {#if asks}
     <Confirm
-      title={word('renew.swaps.sure')}
-      does={moves.length ? word('renew.swaps.do', { n: moves.length }) : word('renew.swaps.end')}
+      title={t('renew.swaps.sure')}
+      does={moves.length ? t('renew.swaps.do', { n: moves.length }) : t('renew.swaps.end')}
       busy={work.busy}
       onyes={() => apply(plan)}
       onno={() => (asks = false)}
     >
-      {#if asked}<p>{word('renew.swaps.sure.more', { n: asked, days: renewal.offer_days ?? 0 })}</p>{/if}
-      <p>{word('renew.swaps.sure.rest')} {word('renew.final')}</p>
+      {#if asked}<p>{t('renew.swaps.sure.more', { n: asked, days: renewal.offer_days ?? 0 })}</p>{/if}
+      <p>{t('renew.swaps.sure.rest')} {t('renew.final')}</p>
     </Confirm>
   {/if}
 {:else if !work.problem}<div class="skeleton" aria-hidden="true">

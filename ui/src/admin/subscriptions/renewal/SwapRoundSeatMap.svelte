@@ -6,7 +6,7 @@
   import SeatingPlanMarks from './SeatingPlanMarks.svelte';
   import type { Right } from './renewal';
   import type { Numbered } from './swaps';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal';
 
   /** With `picked`, the other subscribers' arrows fade. */
   let { house, round, picked }: { house: House; round: Numbered; picked: string[] } = $props();
@@ -82,7 +82,7 @@
             ],
             10,
           )}
-        </svg>{word(`renew.swaps.legend.${kind}`)}
+        </svg>{t(`renew.swaps.legend.${kind}`)}
       </li>
     {/each}
   </ul>

@@ -1,10 +1,9 @@
 <!-- The subscribers who do not simply keep their seats after a rollover or an import, and why. -->
 <script lang="ts">
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { remarksOn } from './seat-right-text';
   import { type Right, seatsOf } from './renewal';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-renewal';
 
   let { rights }: { rights: Right[] } = $props();
   const PAGE = 20;
@@ -16,7 +15,7 @@
 
 {#if sorted.length}
   <section class="card" data-unusual>
-    <header><h2>{word('renew.unusual')}</h2></header>
+    <header><h2>{t('renew.unusual')}</h2></header>
     <ul class="plain todo">
       {#each sorted.slice(0, most) as right, at (at)}
         {@const kind = kindOf(right)}
@@ -26,13 +25,13 @@
             {#each remarksOn(right) as remark (remark)}<div class="small dim">{remark}</div>{/each}
           </div>
           <span class="tag" class:bad={kind === 'impossible'} class:warn={kind === 'moved'}>
-            {word(`renew.outcome.${kind}`)}
+            {t(`renew.outcome.${kind}`)}
           </span>
         </li>
       {/each}
     </ul>
     {#if sorted.length > most}<footer>
-        <button class="button" type="button" onclick={() => (most += PAGE)}>{say('more')}</button>
+        <button class="button" type="button" onclick={() => (most += PAGE)}>{t('more')}</button>
       </footer>{/if}
   </section>
 {/if}

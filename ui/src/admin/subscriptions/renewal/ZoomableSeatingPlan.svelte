@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import '$domain/seat-map/seats.css';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { Camera } from '$domain/seat-map/camera';
   import { GridIndex } from '$domain/seat-map/grid-index';
   import { boxOf, isStage, type Point } from '$domain/seat-map/highlights';
@@ -73,7 +73,7 @@
         {#each shapes as shape, at (at)}
           {@const [x, y] = middleOf(shape.points)}
           <path d={outlineOf(shape)} />
-          <text {x} {y}>{shape.text || (shape === house.stage || isStage(shape) ? say('stage') : '')}</text>
+          <text {x} {y}>{shape.text || (shape === house.stage || isStage(shape) ? t('stage') : '')}</text>
         {/each}
         {#each sections as { index, short, head, rows } (index)}
           {#if sections.length > 1}<text class="strong" x={head[0]} y={head[1]}>{short}</text>{/if}
@@ -89,10 +89,10 @@
   <button
     class="zoom"
     type="button"
-    aria-label={isZoomed ? undefined : say('zoom.in')}
+    aria-label={isZoomed ? undefined : t('zoom.in')}
     onclick={() => (isZoomed ? camera?.fit() : camera?.zoom(2))}
   >
-    {#if isZoomed}{say('zoom.fit')}{:else}<span aria-hidden="true">+</span>{/if}
+    {#if isZoomed}{t('zoom.fit')}{:else}<span aria-hidden="true">+</span>{/if}
   </button>
   {#if pointed >= 0}<div class="status" aria-hidden="true">{nameOf(pointed)}</div>{/if}
 </div>

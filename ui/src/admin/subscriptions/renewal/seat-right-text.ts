@@ -3,33 +3,31 @@ import { now } from '$lib/api/now.svelte';
 import { seatsIn } from '$admin/shared/desk/places';
 import { startOf } from '$admin/shared/subscriptions/subscription';
 import type { Renewal, Right } from './renewal';
-import { word } from 'texts:admin-renewal';
+import { t } from 'texts:admin-renewal';
 
 const OBSTACLES = ['out_of_use', 'taken', 'no_price', 'no_substitute'] as const;
 
 export function obstacleOf({ obstacle }: Right): string {
   if (!obstacle) return '';
   const { reason, starts_at, zone } = obstacle;
-  const why = word(`renew.obstacle.${OBSTACLES.find((one) => one === reason) ?? 'out_of_use'}`);
+  const why = t(`renew.obstacle.${OBSTACLES.find((one) => one === reason) ?? 'out_of_use'}`);
   return starts_at ? `${startOf({ starts_at, zone })}: ${why}` : why;
 }
 
 /** There is one word for leaving, and a remark says how it came about. */
 export function stateOf({ state, untold, overdue }: Right): string {
-  if (untold) return word('renew.group.untold');
-  if (overdue) return word('renew.state.overdue');
-  return word(`renew.state.${state === 'lapsed' || state === 'cancelled' ? 'ended' : state}`);
+  if (untold) return t('renew.group.untold');
+  if (overdue) return t('renew.state.overdue');
+  return t(`renew.state.${state === 'lapsed' || state === 'cancelled' ? 'ended' : state}`);
 }
 
 export const remarksOn = (right: Right): string[] =>
   [
     obstacleOf(right),
-    right.state === 'lapsed' || right.state === 'cancelled' ? word(`renew.why.${right.state}`) : '',
-    right.former?.length && right.seats.length
-      ? word('renew.former', { seats: seatsIn(right.former).join(' · ') })
-      : '',
+    right.state === 'lapsed' || right.state === 'cancelled' ? t(`renew.why.${right.state}`) : '',
+    right.former?.length && right.seats.length ? t('renew.former', { seats: seatsIn(right.former).join(' · ') }) : '',
     ...right.substitutes.map((one) =>
-      word('renew.substitute', { when: startOf(one), seats: seatsIn(one.labels).join(' · ') }),
+      t('renew.substitute', { when: startOf(one), seats: seatsIn(one.labels).join(' · ') }),
     ),
   ].filter(Boolean);
 
@@ -37,23 +35,23 @@ export const isPastDeadline = ({ answer_by }: Right): boolean => Date.parse(answ
 
 export const whyUntold = (right: Right): string =>
   [
-    word(right.email ? 'renew.untold.email' : 'renew.untold.no_email'),
-    right.has_postal_address ? '' : word('renew.untold.no_address'),
-    right.phone ? word('renew.untold.phone', { phone: right.phone }) : '',
-    isPastDeadline(right) ? word('renew.untold.late') : '',
+    t(right.email ? 'renew.untold.email' : 'renew.untold.no_email'),
+    right.has_postal_address ? '' : t('renew.untold.no_address'),
+    right.phone ? t('renew.untold.phone', { phone: right.phone }) : '',
+    isPastDeadline(right) ? t('renew.untold.late') : '',
   ]
     .filter(Boolean)
     .join(' ');
 
 export const unsoldIn = (date: NonNullable<Right['unsold']>[number]): string =>
-  word('renew.unsold', { when: startOf(date), seats: seatsIn(date.labels).join(' · ') });
+  t('renew.unsold', { when: startOf(date), seats: seatsIn(date.labels).join(' · ') });
 
 export function wantedBy({ wanted }: Right, tiers: { id: string; name: string }[]): string {
   if (!wanted) return '';
-  const spaces = wanted.accessible ? word('renew.wait.spaces', { n: wanted.accessible }) : '';
+  const spaces = wanted.accessible ? t('renew.wait.spaces', { n: wanted.accessible }) : '';
   const band = tiers.find(({ id }) => id === wanted.tier)?.name;
-  return [word('renew.seats.n', { n: wanted.quantity }), spaces, band].filter(Boolean).join(', ');
+  return [t('renew.seats.n', { n: wanted.quantity }), spaces, band].filter(Boolean).join(', ');
 }
 
 export const howOffered = ({ email }: Right, { phase, offer_days }: Renewal): string =>
-  word(`renew.offer.${phase === 'preparing' ? 'later' : email ? 'email' : 'letter'}`, { days: offer_days ?? 0 });
+  t(`renew.offer.${phase === 'preparing' ? 'later' : email ? 'email' : 'letter'}`, { days: offer_days ?? 0 });

@@ -1,7 +1,6 @@
 <!-- Imports subscribers with their seats, to be renewed or as paid for this season. -->
 <script lang="ts">
-  import { word as customers } from 'texts:admin-customers';
-  import { word } from 'texts:admin-renewal';
+  import { t } from 'texts:admin-customers+admin-renewal';
   import { client, given } from '$lib/api/client';
   import { now } from '$lib/api/now.svelte';
   import { dayKey, money } from '$lib/i18n/format';
@@ -47,34 +46,34 @@
   });
 </script>
 
-<p class="lead">{word('renew.import.lead')}</p>
+<p class="lead">{t('renew.import.lead')}</p>
 <Loaded of={loaded}>
   {#snippet children({ targets, kind, hasTickets })}
     <ListImportWizard {kind} {next} {ondone} asks={(rows, has) => asksPaid(rows, has) && settings.paid === undefined}>
       {#snippet options(rows, has)}
         {#if asksPaid(rows, has) || (settings.paid && !has('paid'))}
           <label class="field">
-            <span>{word('renew.import.paid')}</span>
+            <span>{t('renew.import.paid')}</span>
             <select bind:value={settings.paid}>
-              <option value={undefined} disabled>{customers('cus.import.column.choose')}</option>
-              <option value={true}>{word('renew.import.paid.all')}</option>
-              <option value={false}>{word('renew.import.paid.none')}</option>
+              <option value={undefined} disabled>{t('cus.import.column.choose')}</option>
+              <option value={true}>{t('renew.import.paid.all')}</option>
+              <option value={false}>{t('renew.import.paid.none')}</option>
             </select>
-            {#if settings.paid}<span class="hint">{word('renew.import.paid.more')}</span>{/if}
+            {#if settings.paid}<span class="hint">{t('renew.import.paid.more')}</span>{/if}
           </label>
         {/if}
         {#if hasTickets && rows.some(({ seat }) => seat?.paid)}
           <label class="check">
-            <input type="checkbox" bind:checked={settings.unnamed} />{word('renew.import.unnamed')}
+            <input type="checkbox" bind:checked={settings.unnamed} />{t('renew.import.unnamed')}
           </label>
         {/if}
         {#each targets as { id, name, renewal } (id)}
           {@const seats = rows.flatMap(({ target, seat }) => (target === id && seat) || [])}
           {#if renewal.phase !== 'preparing' && seats.some(({ paid }) => !paid)}
-            <p class="note warn"><strong>{name}:</strong> {word('renew.invited_at_once')}</p>
+            <p class="note warn"><strong>{name}:</strong> {t('renew.invited_at_once')}</p>
           {/if}
           {#if renewal.continuing && seats.length}
-            <p class="note warn"><strong>{name}:</strong> {word('renew.import.continuing')}</p>
+            <p class="note warn"><strong>{name}:</strong> {t('renew.import.continuing')}</p>
           {/if}
         {/each}
       {/snippet}
@@ -85,7 +84,7 @@
             <p class="note" data-booked>
               <strong>{subscription.name}:</strong>
               <Filled
-                text={word('renew.import.booked', { n: includedDates(subscription).length })}
+                text={t('renew.import.booked', { n: includedDates(subscription).length })}
                 amount={money(booked)}
               />
             </p>
@@ -93,13 +92,13 @@
         {/each}
         {#if !run.mode.preview}
           {@const [issuing, failed] = [run.seats('issuing'), run.seats('not_issued')]}
-          {#if issuing}<p class="note">{word('renew.import.issuing', { n: issuing })}</p>{/if}
-          {#if failed}<p class="note warn">{word('renew.import.not_issued', { n: failed })}</p>{/if}
+          {#if issuing}<p class="note">{t('renew.import.issuing', { n: issuing })}</p>{/if}
+          {#if failed}<p class="note warn">{t('renew.import.not_issued', { n: failed })}</p>{/if}
         {/if}
         {#if run.rows.some(({ seat }) => seat?.paid)}
           <p class="note warn">
-            {word('renew.import.cards')}
-            {#if !run.mode.preview}<a href="/admin/move-in/tickets">{word('renew.import.cards.send')}</a>{/if}
+            {t('renew.import.cards')}
+            {#if !run.mode.preview}<a href="/admin/move-in/tickets">{t('renew.import.cards.send')}</a>{/if}
           </p>
         {/if}
         <UnusualSeatRightList rights={run.exceptions} />

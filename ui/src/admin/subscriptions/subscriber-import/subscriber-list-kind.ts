@@ -1,5 +1,5 @@
 // A list of subscribers, whose lines become one row for each seat.
-import { word } from 'texts:admin-renewal';
+import { t } from 'texts:admin-renewal';
 import type { Schemas } from '$lib/api/client';
 import { list } from '$lib/i18n/format';
 import { calendarDay } from '$admin/kit/money/format';
@@ -66,7 +66,7 @@ function fieldsOf(targets: Target[], today: string): Record<string, Field> {
   const types = new Map(targets.flatMap(({ types }) => types).map((type) => [type.name, type]));
   return {
     target: targetField(
-      () => word('renew.import.menu'),
+      () => t('renew.import.menu'),
       [/^(subscription|package|series|abo|abonnement|abonelik) ?(name|reihe|serie|adi)?$/],
       targets,
     ),
@@ -81,16 +81,16 @@ function fieldsOf(targets: Target[], today: string): Record<string, Field> {
     row: named('row', /^(seat |sitz)?(rows?|reihen?|sira) ?(number|no|nr|nummer)?$/),
     seat: named('seat', new RegExp(`^((first|from|von|erster|ilk) )?${SEAT}( (from|start|von|ab|1))?$`), SEATS),
     last_seat: {
-      label: () => word('renew.import.last_seat'),
+      label: () => t('renew.import.last_seat'),
       headings: [new RegExp(`^(last|to|bis|letzter|son) ${SEAT}$|^${SEAT} (to|end|bis)$`)],
     },
     further_seat: {
-      label: () => word('renew.import.further_seat'),
+      label: () => t('renew.import.further_seat'),
       headings: [new RegExp(`^${SEAT} [2-9]$`)],
       repeats: true,
     },
     seat_count: {
-      label: () => word('renew.import.seat_count'),
+      label: () => t('renew.import.seat_count'),
       headings: [/^((number|no) of seats|seat count|quantity|qty|anzahl( (der )?platze)?|koltuk sayisi|adet)$/, SEATS],
     },
     ticket_type: {
@@ -99,26 +99,26 @@ function fieldsOf(targets: Target[], today: string): Record<string, Field> {
         /^(ticket|price) ?(type|name|art)$|^(karten|preis|abo)art$|^bilet turu$/,
         /^(type|product( name)?|produkt|urun|concession|discount|rate|tarif|ermassigung)$/,
       ),
-      choices: [{ id: '', name: word('renew.import.usual_type') }, ...types.values()],
+      choices: [{ id: '', name: t('renew.import.usual_type') }, ...types.values()],
       guess: (text) => (text ? undefined : ''),
     },
     since: {
-      label: () => word('renew.since'),
+      label: () => t('renew.since'),
       headings: [/since$|seit$|joined|^first season$|^abobeginn$|^eintritt|baslangic|^abonelik (tarihi|yili)$/],
       days: (text) => sinceOf(text, today),
     },
     paid: {
-      label: () => word('renew.import.paid.column'),
+      label: () => t('renew.import.paid.column'),
       headings: [],
       // It may be about last season.
       vague: /^(paid|bezahlt|odendi)$/,
       choices: [
-        { id: 'yes', name: word('renew.import.paid.yes') },
-        { id: 'no', name: word('renew.import.paid.no') },
+        { id: 'yes', name: t('renew.import.paid.yes') },
+        { id: 'no', name: t('renew.import.paid.no') },
       ],
       guess: (text) => (flagOf(text) === undefined ? undefined : flagOf(text) ? 'yes' : 'no'),
     },
-    changed_dates: { label: () => word('renew.import.changed_dates'), headings: [/^changed dates$/] },
+    changed_dates: { label: () => t('renew.import.changed_dates'), headings: [/^changed dates$/] },
     language: LANGUAGE,
   };
 }
@@ -145,11 +145,11 @@ export function remarksOn({ changedDays = [] }: Row, answer?: Answers[number], z
   const comeBack = answer.outcome === 'unchanged' ? [] : changedDays.map(calendarDay);
   const [taken, replaced] = [takenIn(answer, zone), takenIn(answer, zone, true)];
   return [
-    taken && word('renew.import.taken', { dates: taken }),
-    answer.taken?.some(({ buyer, replaced }) => !buyer && !replaced) ? word('renew.import.taken.unnamed') : '',
-    replaced && word('renew.import.replaced', { dates: replaced }),
-    answer.kept_type ? word('renew.import.kept_type', { name: answer.kept_type }) : '',
-    comeBack.length ? word('renew.import.come_back', { dates: list(comeBack) }) : '',
+    taken && t('renew.import.taken', { dates: taken }),
+    answer.taken?.some(({ buyer, replaced }) => !buyer && !replaced) ? t('renew.import.taken.unnamed') : '',
+    replaced && t('renew.import.replaced', { dates: replaced }),
+    answer.kept_type ? t('renew.import.kept_type', { name: answer.kept_type }) : '',
+    comeBack.length ? t('renew.import.come_back', { dates: list(comeBack) }) : '',
   ].filter(Boolean);
 }
 
@@ -193,35 +193,35 @@ export function subscribers(targets: Target[], today: string, settings: Settings
     },
     start: (rows, mode) => Object.assign(new Run(rows, mode), { replacesUnnamed: !!settings.unnamed }),
     words: () => ({
-      menu: word('renew.import.menu'),
-      nothing: word('renew.import.nothing'),
+      menu: t('renew.import.menu'),
+      nothing: t('renew.import.nothing'),
       outcomes: {
-        created: word('renew.import.created'),
-        completed: word('renew.import.completed'),
-        unchanged: word('renew.import.unchanged'),
+        created: t('renew.import.created'),
+        completed: t('renew.import.completed'),
+        unchanged: t('renew.import.unchanged'),
       },
-      changed: word('renew.import.changed'),
-      added: word('renew.import.added'),
+      changed: t('renew.import.changed'),
+      added: t('renew.import.added'),
       hasOneLineEach: false,
     }),
     describe: ({ text, seat }) => [
       text,
       seat?.ticket_type ?? '',
-      seat?.since ? `${word('renew.since')} ${seat.since.includes('-') ? calendarDay(seat.since) : seat.since}` : '',
-      seat?.paid ? word('renew.import.paid.yes') : '',
+      seat?.since ? `${t('renew.since')} ${seat.since.includes('-') ? calendarDay(seat.since) : seat.since}` : '',
+      seat?.paid ? t('renew.import.paid.yes') : '',
     ],
     remarksOn: (row, run) => remarksOn(row, run.answerTo(row), zoneOf(row)),
     whyRefused(row, usual, run) {
       if (row.refused === 'own-ticket') {
-        return word('renew.refused.own-ticket', { dates: takenIn(run.answerTo(row), zoneOf(row)) });
+        return t('renew.refused.own-ticket', { dates: takenIn(run.answerTo(row), zoneOf(row)) });
       }
       const own = REASONS.find((reason) => reason === row.refused);
-      return own ? word(`renew.refused.${own}`) : usual;
+      return own ? t(`renew.refused.${own}`) : usual;
     },
     action(n, run) {
-      if (n) return word('renew.import.do', { n });
+      if (n) return t('renew.import.do', { n });
       // A preview does not show whether an earlier import left season tickets unissued.
-      return run.counts.unchanged && run.rows.some(({ seat }) => seat?.paid) ? word('renew.import.retry') : undefined;
+      return run.counts.unchanged && run.rows.some(({ seat }) => seat?.paid) ? t('renew.import.retry') : undefined;
     },
   };
 }

@@ -9,7 +9,6 @@
   import { isFinal, Quote } from '$shop/basket/quote.svelte';
   import { NO_LINES } from '$shop/basket/wanted-lines.svelte';
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import type { OpenOrder } from '$shop/orders/open-order.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
@@ -23,7 +22,7 @@
   import ExtraQuantityList from './ExtraQuantityList.svelte';
   import { findShortfall, type Shortfall } from './shortfall';
   import UnavailableLinesNotice from './UnavailableLinesNotice.svelte';
-  import { tell } from 'texts:buying';
+  import { t } from 'texts:buying';
 
   type Props = { open: OpenOrder; order: Schemas['Order']; showtime: string; onclose: () => void };
   let { open, order, showtime, onclose }: Props = $props();
@@ -48,9 +47,9 @@
   const method = $derived(options?.due.amount ? provider.name : 'free');
   const problem = $derived(refusal ?? quote.problem);
   const label = $derived.by(() => {
-    if (isOrdering) return say('paying');
-    if (method !== 'free') return say('pay');
-    return quote.gifts.length ? tellPaying(quote.usesOnlyCredit ? 'pay.credit' : 'pay.gift') : tell('later.free');
+    if (isOrdering) return t('paying');
+    if (method !== 'free') return t('pay');
+    return quote.gifts.length ? tellPaying(quote.usesOnlyCredit ? 'pay.credit' : 'pay.gift') : t('later.free');
   });
 
   async function refresh(): Promise<void> {
@@ -101,8 +100,8 @@
 </script>
 
 <section class="note stack no-print" aria-labelledby={id} data-add-extras>
-  <h2 {id} tabindex="-1" bind:this={heading}>{tell('extras.title')}</h2>
-  <p class="small dim">{tell('extras.more')}</p>
+  <h2 {id} tabindex="-1" bind:this={heading}>{t('extras.title')}</h2>
+  <p class="small dim">{t('extras.more')}</p>
   <ExtraQuantityList {rows} onstep={(choice, by) => choose(stepped(chosen, choice, by))} />
   {#if options}
     <Receipt lines={receiptLines(options)} receipt={options.receipt} total={options.total} />
@@ -114,19 +113,19 @@
   {#if shortfall}<UnavailableLinesNotice {shortfall} onaccept={({ extras }) => choose(extras)} />
   {:else if problem}<ProblemBox problem={inOwnWords(problem)} />{/if}
   {#if options && method}
-    {#if provider.test && method !== 'free'}<p class="note warn"><strong>{say('pay.test')}</strong></p>{/if}
-    <p class="small">{tell('later.refund')}</p>
+    {#if provider.test && method !== 'free'}<p class="note warn"><strong>{t('pay.test')}</strong></p>{/if}
+    <p class="small">{t('later.refund')}</p>
     <SaleTerms {organization} house={open.house} hasGift={false}>
       <button class="button main wide" type="button" disabled={isOrdering || !quote.isCurrent} onclick={pay}>
         <span><Filled text={label} price={money(options.due.amount ? options.due : options.total)} /></span>
       </button>
     </SaleTerms>
-  {:else if options}<p class="note warn">{tell('later.no_card')}</p>{/if}
+  {:else if options}<p class="note warn">{t('later.no_card')}</p>{/if}
   <p class="row">
     {#if quote.problem && !isFinal(quote.problem)}
-      <button class="button" type="button" onclick={refresh}>{say('retry')}</button>
+      <button class="button" type="button" onclick={refresh}>{t('retry')}</button>
     {/if}
-    <button class="button quiet" type="button" onclick={onclose}>{say('return.not')}</button>
+    <button class="button quiet" type="button" onclick={onclose}>{t('return.not')}</button>
   </p>
 </section>
 

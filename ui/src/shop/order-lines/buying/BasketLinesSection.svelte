@@ -6,14 +6,13 @@
   import BasketOfferDisclosure from '$shop/basket/BasketOfferDisclosure.svelte';
   import type { Wanted } from '$shop/basket/wanted-lines.svelte';
   import { dayShort, money, time } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import type { Offers } from '$shop/order-lines/offers.svelte';
   import { type Choice, rowsOf, stepped } from './extra-choices';
   import DonationFields from './DonationFields.svelte';
   import ExtraQuantityList from './ExtraQuantityList.svelte';
   import HeldExtraList from './HeldExtraList.svelte';
-  import { tell } from 'texts:buying';
+  import { t } from 'texts:buying';
 
   type Props = { contents: BasketContents; lines: Line[]; offers: Offers; wanted: Wanted; organization: string };
   let { contents, lines, offers, wanted, organization }: Props = $props();
@@ -43,19 +42,19 @@
 
 {#if gift}
   <section class="panel" aria-labelledby="basket-gift">
-    <h2 id="basket-gift">{say('gift')} · <Exact text={money({ amount: gift.amount, currency })} /></h2>
+    <h2 id="basket-gift">{t('gift')} · <Exact text={money({ amount: gift.amount, currency })} /></h2>
     {#if gift.message}<p class="small message" translate="no">{gift.message}</p>{/if}
     <div class="row">
-      <a class="button quiet small" href="/gift/{organization}">{tell('basket.gift.change')}</a>
+      <a class="button quiet small" href="/gift/{organization}">{t('basket.gift.change')}</a>
       <button class="button quiet small" type="button" onclick={() => wanted.change({ gift: null })}>
-        {tell('basket.gift.remove')}
+        {t('basket.gift.remove')}
       </button>
     </div>
   </section>
 {/if}
 {#if singles.length || dates.length}
-  <BasketOfferDisclosure title={tell('extras.offer')} isChosen={hasExtras}>
-    <p class="small dim">{tell('extras.more')}</p>
+  <BasketOfferDisclosure title={t('extras.offer')} isChosen={hasExtras}>
+    <p class="small dim">{t('extras.more')}</p>
     {#each singles as line (line)}
       {#if lines.length > 1}<h2>{line.title}, {line.when}</h2>{/if}
       <HeldExtraList {line} {contents} {offers} />
@@ -64,7 +63,7 @@
       {@const { showtime, title, starts_at: at, zone, places } = date}
       <details>
         <summary>
-          {#if date.postponed}{title} · {say('state.postponed')}
+          {#if date.postponed}{title} · {t('state.postponed')}
           {:else}{title}, {dayShort(at, zone)}, <Exact text={time(at, zone)} />{/if}
         </summary>
         <ExtraQuantityList
@@ -76,7 +75,7 @@
   </BasketOfferDisclosure>
 {/if}
 {#if offers.funds?.length && asksForDonation}
-  <BasketOfferDisclosure title={tell('donation.title')} isChosen={wanted.lines.donations.length > 0}>
+  <BasketOfferDisclosure title={t('donation.title')} isChosen={wanted.lines.donations.length > 0}>
     <DonationFields
       bind:this={donations}
       funds={offers.funds}

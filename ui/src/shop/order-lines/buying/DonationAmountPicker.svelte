@@ -6,7 +6,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { AMOUNT_MAX, amountText, readAmount } from '$domain/payments/amount';
-  import { tell } from 'texts:buying';
+  import { t } from 'texts:buying';
 
   type Props = {
     fund: Schemas['Fund'];
@@ -72,12 +72,12 @@
           <Exact text={money({ amount: one, currency }, true)} />
         </button>
       {/each}
-      <button class="chip" type="button" aria-pressed={isOther} onclick={chooseOther}>{tell('donation.other')}</button>
+      <button class="chip" type="button" aria-pressed={isOther} onclick={chooseOther}>{t('donation.other')}</button>
     </div>
   {/if}
   {#if isTyping}
     <div class="field">
-      <label for={id}>{tell('donation.amount', { currency })}</label>
+      <label for={id}>{t('donation.amount', { currency })}</label>
       <input
         {id}
         bind:this={field}
@@ -91,7 +91,7 @@
       />
       {#if isWrong && typeof reading === 'string'}
         <span class="wrong" id="{id}-wrong" role="alert">
-          <Filled text={tell(`donation.${reading}`)} max={money({ amount: AMOUNT_MAX, currency }, true)} />
+          <Filled text={t(`donation.${reading}`)} max={money({ amount: AMOUNT_MAX, currency }, true)} />
         </span>
       {/if}
     </div>

@@ -1,10 +1,9 @@
 <!-- A performance's extras, each with its price and a stepper, or with one for each variant. -->
 <script lang="ts">
   import { money } from '$lib/i18n/format';
-  import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import type { Choice, Row } from './extra-choices';
-  import { tell } from 'texts:buying';
+  import { t } from 'texts:buying';
 
   type Props = {
     rows: Row[];
@@ -18,8 +17,8 @@
 {#snippet about({ description, limit, few }: Row)}
   {#if description}<div class="small dim">{description}</div>{/if}
   <div class="small" role="status">
-    {#if limit}<strong class="dim">{tell(`extras.${limit}`)}</strong>
-    {:else if few}<strong class="few">{tell('extras.few', { n: few })}</strong>{/if}
+    {#if limit}<strong class="dim">{t(`extras.${limit}`)}</strong>
+    {:else if few}<strong class="few">{t('extras.few', { n: few })}</strong>{/if}
   </div>
 {/snippet}
 
@@ -29,7 +28,7 @@
     <span class="stepper" role="group" aria-label={label}>
       <button
         type="button"
-        aria-label={say('fewer')}
+        aria-label={t('fewer')}
         aria-disabled={!choice.quantity}
         onclick={() => choice.quantity && onstep(choice, -1)}
       >
@@ -38,7 +37,7 @@
       <output translate="no">{choice.quantity}</output>
       <button
         type="button"
-        aria-label={say('more.one')}
+        aria-label={t('more.one')}
         aria-disabled={!!row.limit}
         onclick={() => row.limit ?? onstep(choice, 1)}
       >

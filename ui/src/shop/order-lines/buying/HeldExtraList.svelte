@@ -6,7 +6,7 @@
   import type { Offers } from '$shop/order-lines/offers.svelte';
   import { type Choice, rowsOf, stepped } from './extra-choices';
   import ExtraQuantityList from './ExtraQuantityList.svelte';
-  import { tell } from 'texts:buying';
+  import { t } from 'texts:buying';
 
   let { line, contents, offers }: { line: Line; contents: BasketContents; offers: Offers } = $props();
   const { showtime, extras: held = [] } = $derived(line.hold);
@@ -16,9 +16,9 @@
   let refusal: { id: string; text: string } | undefined = $state.raw();
 
   function explain(problem: Problem, name: string): string {
-    if (problem.reason === 'extra-sold-out') return tell('extras.refused.sold_out', { name });
-    if (problem.reason === 'one-extra-per-ticket') return tell('extras.per_ticket');
-    return problem.reason === 'extra-not-on-sale' ? tell('extras.refused.closed', { name }) : told(problem);
+    if (problem.reason === 'extra-sold-out') return t('extras.refused.sold_out', { name });
+    if (problem.reason === 'one-extra-per-ticket') return t('extras.per_ticket');
+    return problem.reason === 'extra-not-on-sale' ? t('extras.refused.closed', { name }) : told(problem);
   }
 
   async function step(choice: Choice, by: number): Promise<void> {

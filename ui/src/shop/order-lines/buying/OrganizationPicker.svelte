@@ -2,10 +2,9 @@
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
   import { problemOf } from '$lib/api/problem';
-  import { say } from '$lib/i18n/words.svelte';
   import { brandOf } from '$lib/components/brand.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
-  import { tell } from 'texts:buying';
+  import { t } from 'texts:buying';
 
   let { path, offering }: { path: string; offering: 'takes_donations' | 'sells_memberships' } = $props();
   const EVENTS = 100;
@@ -29,9 +28,9 @@
 {#await reading}
   <div class="skeleton" aria-hidden="true"><div></div></div>
 {:then houses}
-  <p class="say">{tell(houses.length ? 'houses.choose' : 'houses.none')}</p>
+  <p class="say">{t(houses.length ? 'houses.choose' : 'houses.none')}</p>
   {#each houses as { id, name } (id)}<p><a class="button" href="{path}?of={id}">{name}</a></p>{/each}
-  <p><a class="button quiet" href="/">{say('back.programme')}</a></p>
+  <p><a class="button quiet" href="/">{t('back.programme')}</a></p>
 {:catch error}
   <ProblemBox problem={problemOf(error)} retry={() => (reading = read())} />
 {/await}

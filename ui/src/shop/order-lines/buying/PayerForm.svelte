@@ -14,7 +14,8 @@
   import { type Problem, problemOf, told } from '$lib/api/problem';
   import { leaveFor } from '$shop/basket/after-order';
   import { localZone as zone, money } from '$lib/i18n/format';
-  import { language, say } from '$lib/i18n/words.svelte';
+  import { language } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { WhoIsMeant } from '$shop/memberships/person-choice.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
@@ -77,8 +78,8 @@
   const method = $derived(isFree ? 'free' : paidBy);
 
   const mistakes = (): typeof wrong => ({
-    ...(/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(payer.email.trim()) ? {} : { email: say('form.email.wrong') }),
-    ...(payer.name.trim() ? {} : { name: say('form.name.missing') }),
+    ...(/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(payer.email.trim()) ? {} : { email: t('form.email.wrong') }),
+    ...(payer.name.trim() ? {} : { name: t('form.name.missing') }),
   });
 
   async function correct(found: typeof wrong, first = '[aria-invalid=true]'): Promise<void> {
@@ -143,7 +144,7 @@
 
 <form bind:this={form} class="stack" onsubmit={order} novalidate>
   {@render children()}
-  {@render input('email', say('account.email'), texts.emailHint)}
+  {@render input('email', t('account.email'), texts.emailHint)}
   {@render input('name', texts.name)}
   <div class="panel stack">
     {#if transfer && !isFree}
@@ -154,11 +155,11 @@
       {#await import('$shop/memberships/PersonPicker.svelte') then { default: WhoQuestion }}<WhoQuestion {who} />
       {:catch}<ProblemBox problem={who.question} />{/await}
     {/if}
-    {#if provider.test && method === provider.name}<p class="note warn"><strong>{say('pay.test')}</strong></p>{/if}
+    {#if provider.test && method === provider.name}<p class="note warn"><strong>{t('pay.test')}</strong></p>{/if}
     {#if method}
       {#snippet button()}
         <button class="button main wide" disabled={isOrdering}>
-          <span><Filled text={isOrdering ? say('paying') : labelFor(method)} price={money(total)} /></span>
+          <span><Filled text={isOrdering ? t('paying') : labelFor(method)} price={money(total)} /></span>
         </button>
       {/snippet}
       {@render terms(button, method)}

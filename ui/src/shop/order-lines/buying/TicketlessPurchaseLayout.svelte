@@ -2,7 +2,7 @@
 <script lang="ts">
   import { type Snippet, untrack } from 'svelte';
   import { meta } from '$lib/api/client';
-  import { say } from '$lib/i18n/words.svelte';
+  import { t } from 'texts:base';
   import { home } from '$lib/components/brand.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import Title from '$lib/components/Title.svelte';
@@ -59,7 +59,7 @@
       <ProblemBox problem={work.problem} retry={start} />
     {:else}
       <p class="say">{none}</p>
-      <p><a class="button quiet" href={home()}>{say('back.programme')}</a></p>
+      <p><a class="button quiet" href={home()}>{t('back.programme')}</a></p>
     {/if}
   </div>
 {:else}

@@ -3,13 +3,13 @@
   import type { WantedLines } from '$shop/basket/wanted-lines.svelte';
   import { list } from '$lib/i18n/format';
   import type { Shortfall } from './shortfall';
-  import { tell } from 'texts:buying';
+  import { t } from 'texts:buying';
 
   let { shortfall, onaccept }: { shortfall: Shortfall; onaccept: (rest: WantedLines) => void } = $props();
 </script>
 
 <div class="note bad" role="alert">
-  <h2>{tell('unavailable', { names: list(shortfall.names) })}</h2>
-  <p>{tell('unavailable.more')}</p>
-  <button class="button small" type="button" onclick={() => onaccept(shortfall.rest)}>{tell('unavailable.go')}</button>
+  <h2>{t('unavailable', { names: list(shortfall.names) })}</h2>
+  <p>{t('unavailable.more')}</p>
+  <button class="button small" type="button" onclick={() => onaccept(shortfall.rest)}>{t('unavailable.go')}</button>
 </div>

@@ -1,10 +1,9 @@
 // Finds out which of the wanted lines an order was refused for, by comparing them with what is on offer now.
 import type { Problem } from '$lib/api/problem';
 import type { WantedLines } from '$shop/basket/wanted-lines.svelte';
-import { say } from '$lib/i18n/words.svelte';
 import type { Offers } from '$shop/order-lines/offers.svelte';
 import { lacking, stillAvailable } from './extra-choices';
-import { tell } from 'texts:buying';
+import { t } from 'texts:buying';
 
 /** `rest` is what can still be bought. */
 export type Shortfall = { names: string[]; rest: WantedLines };
@@ -25,18 +24,18 @@ export async function findShortfall(offers: Offers, refused: Refused): Promise<S
   const extras = showtimes.flatMap((id) => {
     const [offered, chosen] = [offers.extras[id], lines.extras.filter(({ showtime }) => showtime === id)];
     const available = offered ? stillAvailable(offered, chosen, ticketsAt(id)) : chosen;
-    names.push(...lacking(chosen, available).map((extra) => nameOf(extra) ?? tell('extras.title')));
+    names.push(...lacking(chosen, available).map((extra) => nameOf(extra) ?? t('extras.title')));
     return available;
   });
   const isExample = problem.reason === 'lines-with-example';
   const donations = lines.donations.filter(({ fund }) => {
     const isOpen = !isExample && (offers.funds?.some(({ id }) => id === fund) ?? true);
     const name = nameOf(fund);
-    if (!isOpen) names.push(name ? say('donation', { fund: name }) : tell('donation.name'));
+    if (!isOpen) names.push(name ? t('donation', { fund: name }) : t('donation.name'));
     return isOpen;
   });
   const losesGift = !!lines.gift && (isExample || problem.reason === 'gifts-not-offered');
-  if (losesGift) names.push(say('gift'));
+  if (losesGift) names.push(t('gift'));
   const rest = { extras, donations, gift: losesGift ? null : lines.gift };
   return names.length ? { names: [...new Set(names)], rest } : undefined;
 }
