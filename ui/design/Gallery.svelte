@@ -1,7 +1,6 @@
 <!-- Every part that pages share, in every state, on one page: to be looked at in either light, narrow, large and in forced colours. -->
 <script lang="ts">
   import Confirm from '$admin/kit/Confirm.svelte';
-  import Counts from '$admin/kit/Counts.svelte';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import DataTable from '$admin/kit/DataTable.svelte';
   import Field from '$admin/kit/Field.svelte';
@@ -117,7 +116,6 @@
   <div class="legend chips">{#each house.tiers as tier, t (tier.id)}<button type="button" class="chip" aria-pressed="false"><span class="swatch" data-tier={t}></span>{tier.name}</button>{/each}</div>
   <div class="hall"><SeatMap {house} {mine} shows={() => true} status="live" ontoggle={nothing} onsection={nothing} /></div>
   <SeatList {house} section={0} {mine} shows={() => true} version={0} ontoggle={nothing} onfocus={nothing} onsection={nothing} ontell={nothing} />
-  <Counts of={{ free: 35, held: 10, sold: 10, blocked: 5 }} />
 </div>
 <Offer entry={offered.entry} hold={offered.hold} {show} skew={new Skew()} work={new Work()} ondecline={nothing} onover={nothing} />
 </main>
