@@ -8,7 +8,7 @@ use axum::response::Response;
 use booking::State;
 use booking::command::ReportExport;
 use booking::customers::consent::{Channel, ConsentState};
-use booking::customers::{Customer, CustomerProfile, phone_numbers};
+use booking::customers::{Customer, CustomerDetails, CustomerProfile, phone_numbers};
 use booking::finance::money::Money;
 use booking::ids::{CustomerId, FundId};
 use documents::excel::ExcelWriter;
@@ -38,17 +38,21 @@ struct ExportQuery {
 }
 
 fn row(state: &State, customer: &Customer, locale: Locale, now_ms: u64) -> Vec<Cell> {
-    let (details, texts) = (&customer.details, &locale.texts.customers);
+    let texts = &locale.texts.customers;
+    let CustomerDetails { name, is_institution: _, emails, phone, profile } = &customer.details;
+    // This list goes to mailing houses, so it has neither access needs nor notes.
+    let CustomerProfile { postal_address, access_needs: _, tags, notes: _, number, salutation, title, household: _ } =
+        &**profile;
     let (visits, last) = attended(&state.visit_outlines(customer.id, now_ms));
-    let (email, others) = details.emails.split_at(details.emails.len().min(1));
+    let (email, others) = emails.split_at(emails.len().min(1));
     let known = [
         customer.id.to_string(),
-        details.name.to_string(),
+        name.to_string(),
         email.concat(),
         others.join(", "),
-        details.phone.to_string(),
-        details.profile.postal_address.to_string(),
-        details.profile.tags.join(", "),
+        phone.to_string(),
+        postal_address.to_string(),
+        tags.join(", "),
     ];
     let last = last
         .map_or(Cell::Empty, |last| Cell::DateTime(format_wall_time(last.details.starts_at_ms, &last.details.zone)));
@@ -58,7 +62,6 @@ fn row(state: &State, customer: &Customer, locale: Locale, now_ms: u64) -> Vec<C
         Some(ConsentState::Unconfirmed) | None => Cell::Empty,
     });
     let visits = Cell::Count(visits.try_into().unwrap_or(i64::MAX));
-    let CustomerProfile { number, salutation, title, .. } = &*details.profile;
     let more = [number, salutation, title].map(|text| Cell::Text(text.as_deref().unwrap_or_default().to_owned()));
     known.into_iter().map(Cell::Text).chain([visits, last]).chain(consents).chain(more).collect()
 }

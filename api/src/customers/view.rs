@@ -67,19 +67,22 @@ fn distinct(items: impl IntoIterator<Item = Box<str>>) -> Vec<Box<str>> {
 
 impl DetailsJson {
     pub(super) fn new(details: &CustomerDetails) -> Self {
+        let CustomerDetails { name, is_institution, emails, phone, profile } = details;
+        let CustomerProfile { postal_address, access_needs, tags, notes, number, salutation, title, household } =
+            &**profile;
         Self {
-            name: details.name.to_string(),
-            institution: details.is_institution,
-            emails: details.emails.iter().map(ToString::to_string).collect(),
-            phone: details.phone.to_string(),
-            postal_address: details.profile.postal_address.to_string(),
-            access_needs: details.profile.access_needs.to_string(),
-            tags: details.profile.tags.iter().map(ToString::to_string).collect(),
-            notes: details.profile.notes.to_string(),
-            number: details.profile.number.as_deref().unwrap_or_default().to_owned(),
-            salutation: details.profile.salutation.as_deref().unwrap_or_default().to_owned(),
-            title: details.profile.title.as_deref().unwrap_or_default().to_owned(),
-            household: *details.profile.household,
+            name: name.to_string(),
+            institution: *is_institution,
+            emails: emails.iter().map(ToString::to_string).collect(),
+            phone: phone.to_string(),
+            postal_address: postal_address.to_string(),
+            access_needs: access_needs.to_string(),
+            tags: tags.iter().map(ToString::to_string).collect(),
+            notes: notes.to_string(),
+            number: number.as_deref().unwrap_or_default().to_owned(),
+            salutation: salutation.as_deref().unwrap_or_default().to_owned(),
+            title: title.as_deref().unwrap_or_default().to_owned(),
+            household: **household,
         }
     }
 

@@ -1,8 +1,8 @@
 //! The files about customers, and about the messages that they asked for or were sent.
 
 use booking::State;
-use booking::customers::Customer;
 use booking::customers::consent::{Channel, ConsentState};
+use booking::customers::{Customer, CustomerDetails, CustomerProfile};
 use booking::ids::MessageId;
 use documents::spreadsheet::Cell;
 use serde_json::json;
@@ -59,17 +59,27 @@ fn answer<'a>(state: &'a State, customer: &'a Customer, channel: Channel) -> [&'
 pub(super) fn table(source: &Source, output: &mut Output, name: &str) -> Written {
     output.table(name, &COLUMNS)?;
     source.state.customers_before(source.organization, None).try_for_each(|customer| {
-        let (details, profile) = (&customer.details, &customer.details.profile);
-        let (email, others) = details.emails.split_at(details.emails.len().min(1));
-        let (id, email, others) = (customer.id.to_string(), email.concat(), others.join(", "));
-        let (institution, tags) = (if details.is_institution { "yes" } else { "no" }, profile.tags.join(", "));
-        let texts: [&str; 7] =
-            [&id, &details.name, institution, &email, &others, &details.phone, &profile.postal_address];
+        let CustomerDetails { name, is_institution, emails, phone, profile } = &customer.details;
+        // The records in JSON have the household.
+        let CustomerProfile { postal_address, access_needs, tags, notes, number, salutation, title, household: _ } =
+            &**profile;
+        let (email, others) = emails.split_at(emails.len().min(1));
+        let institution = if *is_institution { "yes" } else { "no" };
+        let texts: [&str; 10] = [
+            &customer.id.to_string(),
+            name,
+            institution,
+            &email.concat(),
+            &others.join(", "),
+            phone,
+            postal_address,
+            &tags.join(", "),
+            access_needs,
+            notes,
+        ];
         let answers = Channel::ALL.into_iter().flat_map(|channel| answer(&source.state, customer, channel));
-        let texts = texts.into_iter().chain([&*tags, &*profile.access_needs, &*profile.notes]).chain(answers);
-        let more =
-            [&profile.number, &profile.salutation, &profile.title].map(|text| text.as_deref().unwrap_or_default());
-        let texts = texts.chain(more);
+        let more = [number, salutation, title].map(|text| text.as_deref().unwrap_or_default());
+        let texts = texts.into_iter().chain(answers).chain(more);
         output.advance(1);
         output.row(&texts.map(|text| Cell::Text(text.to_owned())).collect::<Vec<_>>())
     })

@@ -11,6 +11,7 @@ use crate::selling::orders::Buyer;
 use crate::store::sparse::{SharedDefault, Sparse};
 use crate::{Added, limits};
 
+/// Code that needs every field destructures this and the profile without `..`, so that a new field cannot be forgotten.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct CustomerDetails {
     pub name: Box<str>,
@@ -104,27 +105,29 @@ impl CustomerDetails {
     }
 
     pub(super) fn check(&self) -> Result<(), Rejection> {
-        text::at_most("name", &self.name, limits::NAME_CHARS_MAX)?;
-        if self.emails.is_empty() {
-            text::name("name", &self.name)?;
+        let Self { name, is_institution: _, emails, phone, profile } = self;
+        let CustomerProfile { postal_address, access_needs, tags, notes, number, salutation, title, household: _ } =
+            &**profile;
+        text::at_most("name", name, limits::NAME_CHARS_MAX)?;
+        if emails.is_empty() {
+            text::name("name", name)?;
         }
-        text::count("emails", self.emails.len(), 0, limits::CUSTOMER_EMAILS_MAX)?;
-        for email in &self.emails {
+        text::count("emails", emails.len(), 0, limits::CUSTOMER_EMAILS_MAX)?;
+        for email in emails {
             text::at_most("emails", email, limits::NAME_CHARS_MAX)?;
             if !email.contains('@') {
                 return Err(Violation::NotAnEmailAddress { member: "emails".into() }.into());
             }
         }
-        text::count("tags", self.profile.tags.len(), 0, limits::CUSTOMER_TAGS_MAX)?;
-        self.profile.tags.iter().try_for_each(|tag| text::at_most("tags", tag, limits::LABEL_CHARS_MAX))?;
-        text::at_most("phone", &self.phone, limits::LABEL_CHARS_MAX)?;
-        let CustomerProfile { number, salutation, title, .. } = &*self.profile;
+        text::count("tags", tags.len(), 0, limits::CUSTOMER_TAGS_MAX)?;
+        tags.iter().try_for_each(|tag| text::at_most("tags", tag, limits::LABEL_CHARS_MAX))?;
+        text::at_most("phone", phone, limits::LABEL_CHARS_MAX)?;
         for (field, value) in [("number", number), ("salutation", salutation), ("title", title)] {
             text::at_most(field, value.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
         }
-        text::at_most("postal_address", &self.profile.postal_address, limits::ADDRESS_CHARS_MAX)?;
-        text::at_most("access_needs", &self.profile.access_needs, limits::CUSTOMER_TEXT_CHARS_MAX)?;
-        text::at_most("notes", &self.profile.notes, limits::CUSTOMER_TEXT_CHARS_MAX)
+        text::at_most("postal_address", postal_address, limits::ADDRESS_CHARS_MAX)?;
+        text::at_most("access_needs", access_needs, limits::CUSTOMER_TEXT_CHARS_MAX)?;
+        text::at_most("notes", notes, limits::CUSTOMER_TEXT_CHARS_MAX)
     }
 
     /// Adds what is missing and overwrites nothing. Returns what was added.

@@ -86,7 +86,7 @@ struct ReportQuery {
     consistency: Option<Consistency>,
 }
 
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, Serialize, ToSchema)]
 #[schema(as = Figures)]
 pub(super) struct FiguresJson {
     pub(super) tickets: i64,

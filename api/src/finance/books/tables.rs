@@ -26,11 +26,89 @@ const EXCEL_LINES_MAX: u32 = 250_000;
 /// How much of a journal in CSV is written at a time.
 const CHUNK_BYTES: usize = 32 * 1024;
 
-fn figure_cells(sums: &FiguresJson, currency: Currency) -> impl Iterator<Item = Cell> {
-    let amounts = [sums.sold, sums.refunded, sums.takings, sums.online, sums.fees, sums.discounts, sums.tax, sums.net];
-    let amounts = amounts.map(|amount| Cell::Money(Money { amount, currency }));
-    let counts = [sums.tickets, sums.free, sums.returned].map(Cell::Count);
-    [Cell::Text(currency.to_string())].into_iter().chain(counts).chain(amounts)
+/// A row of a report's table: a group, the total, or money that came in or went out.
+struct Line<'a> {
+    name: Cell,
+    currency: Currency,
+    group: Option<&'a RowJson>,
+    figures: Option<&'a FiguresJson>,
+    /// Payments have a column of their own, so that they never end up in a sum of the takings.
+    payment: Option<i64>,
+}
+
+struct Column {
+    heading: &'static str,
+    is_shown: bool,
+    cell: Cell,
+}
+
+impl Line<'_> {
+    /// Every column with its cell in this line. A column is in the table if any line shows it.
+    fn columns(self, report: &ReportJson, days: [Option<Date>; 2], locale: Locale) -> Vec<Column> {
+        let Self { name, currency, group, figures, payment } = self;
+        let (texts, month) = (locale.labels(), &locale.texts.month);
+        let FiguresJson {
+            tickets,
+            free,
+            returned,
+            sold,
+            refunded,
+            exchanged_in,
+            exchanged_out,
+            exchanged,
+            takings,
+            online,
+            fees,
+            discounts,
+            tax,
+            net,
+            taxed_gift_vouchers,
+            extras,
+            memberships,
+            donations,
+        } = figures.copied().unwrap_or_default();
+        let cash = |amount| Cell::Money(Money { amount, currency });
+        let money = |amount| figures.map_or(Cell::Empty, |_| cash(amount));
+        let count = |count| figures.map_or(Cell::Empty, |_| Cell::Count(count));
+        let [from, until] = days.map(|day| day.map_or(Cell::Empty, |day| Cell::DateTime(day.to_string())));
+        let [start, capacity, valid, admitted] = occupancy_cells(group);
+        let by = GroupBy::from(report.by);
+        let has_showtimes = by == GroupBy::Showtime;
+        let has_exchanges = exchanged_in + exchanged_out > 0;
+        let has_lines = extras.or(donations).is_some();
+        let columns = [
+            (labels::grouping_label(by, locale), true, name),
+            (texts.date, has_showtimes, start),
+            (texts.capacity, has_showtimes, capacity),
+            (texts.valid_tickets, has_showtimes, valid),
+            (texts.admitted, has_showtimes, admitted),
+            (texts.currency, true, Cell::Text(currency.to_string())),
+            (texts.tickets, true, count(tickets)),
+            (texts.free_tickets, true, count(free)),
+            (texts.tickets_refunded, true, count(returned)),
+            (texts.sales, true, money(sold)),
+            (texts.refunds, true, money(refunded)),
+            (texts.takings, true, money(takings)),
+            (texts.online, true, money(online)),
+            (texts.fees, true, money(fees)),
+            (texts.discounts, true, money(discounts)),
+            (texts.tax, true, money(tax)),
+            (texts.net, true, money(net)),
+            (texts.log_index, true, Cell::Count(report.index.cast_signed())),
+            (month.from, true, from),
+            (month.until, true, until),
+            (month.time_zone, true, Cell::Text(report.time_zone.clone())),
+            (month.taxed_gifts, taxed_gift_vouchers != 0, money(taxed_gift_vouchers)),
+            (texts.amount, payment.is_some(), payment.map_or(Cell::Empty, cash)),
+            (texts.exchanged_in, has_exchanges, count(exchanged_in)),
+            (texts.exchanged_out, has_exchanges, count(exchanged_out)),
+            (texts.exchanges, has_exchanges, money(exchanged)),
+            (texts.extras, has_lines, money(extras.unwrap_or(0))),
+            (texts.donations, has_lines, money(donations.unwrap_or(0))),
+            (texts.memberships, memberships.is_some(), money(memberships.unwrap_or(0))),
+        ];
+        columns.into_iter().map(|(heading, is_shown, cell)| Column { heading, is_shown, cell }).collect()
+    }
 }
 
 /// The cells for a showtime's start time, capacity, valid tickets and admissions.
@@ -44,84 +122,42 @@ fn occupancy_cells(row: Option<&RowJson>) -> [Cell; 4] {
     })
 }
 
-/// A report for the first and last of `days`. Its rows are followed by the money in and out, and the balances.
-pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Locale) -> Table {
-    let texts = locale.labels();
-    let by = GroupBy::from(report.by);
-    let occupancy_columns = if by == GroupBy::Showtime { 4 } else { 0 };
-    let sums = [
-        texts.currency,
-        texts.tickets,
-        texts.free_tickets,
-        texts.tickets_refunded,
-        texts.sales,
-        texts.refunds,
-        texts.takings,
-        texts.online,
-        texts.fees,
-        texts.discounts,
-        texts.tax,
-        texts.net,
-        texts.log_index,
-    ];
-    let month = &locale.texts.month;
-    let has_gifts = report.sections.iter().flat_map(|s| &s.rows).any(|row| row.figures.taxed_gift_vouchers != 0);
-    let has_exchanges = report.sections.iter().any(|s| s.total.exchanged_in + s.total.exchanged_out > 0);
-    let exchange_columns = if has_exchanges { 3 } else { 0 };
-    let figures = || report.sections.iter().flat_map(|section| &section.rows).map(|row| &row.figures);
-    let line_columns = if figures().any(|sums| sums.extras.or(sums.donations).is_some()) { 2 } else { 0 };
-    let has_memberships = figures().any(|sums| sums.memberships.is_some());
-    // Payments have a column of their own, so that they never end up in a sum of the takings.
-    let has_payments = report.sections.iter().any(|section| section.payments.is_some());
-    let columns: Vec<&str> = [labels::grouping_label(by, locale)]
-        .into_iter()
-        .chain([texts.date, texts.capacity, texts.valid_tickets, texts.admitted].into_iter().take(occupancy_columns))
-        .chain(sums)
-        .chain([month.from, month.until, month.time_zone])
-        .chain(has_gifts.then_some(month.taxed_gifts))
-        .chain(has_payments.then_some(texts.amount))
-        .chain([texts.exchanged_in, texts.exchanged_out, texts.exchanges].into_iter().take(exchange_columns))
-        .chain([texts.extras, texts.donations].into_iter().take(line_columns))
-        .chain(has_memberships.then_some(texts.memberships))
-        .collect();
-    let context = || {
-        let days = days.map(|day| day.map_or(Cell::Empty, |day| Cell::DateTime(day.to_string())));
-        [Cell::Count(report.index.cast_signed())].into_iter().chain(days).chain([Cell::Text(report.time_zone.clone())])
-    };
-    let mut rows: Vec<Vec<Cell>> = Vec::new();
+fn blank_line(currency: Currency) -> Line<'static> {
+    Line { name: Cell::Empty, currency, group: None, figures: None, payment: None }
+}
+
+/// The groups and totals, followed by the money in and out, and the balances.
+fn lines(report: &ReportJson, locale: Locale) -> Vec<Line<'_>> {
+    let mut lines = Vec::new();
     for section in &report.sections {
-        let money = |amount| Cell::Money(Money { amount, currency: section.currency });
-        let figures = section.rows.iter().map(|row| (Some(row), &row.figures));
-        for (row, sums) in figures.chain([(None, &section.total)]) {
-            let name = row.map_or_else(|| Cell::Text(texts.total.to_owned()), |row| name_cell(row, by));
-            let cells = [name].into_iter().chain(occupancy_cells(row).into_iter().take(occupancy_columns));
-            let gifts = has_gifts.then(|| money(sums.taxed_gift_vouchers));
-            let exchanges = [Cell::Count(sums.exchanged_in), Cell::Count(sums.exchanged_out), money(sums.exchanged)];
-            let optional = gifts
-                .into_iter()
-                .chain(has_payments.then_some(Cell::Empty))
-                .chain(exchanges.into_iter().take(exchange_columns))
-                .chain([sums.extras, sums.donations].map(|sum| money(sum.unwrap_or(0))).into_iter().take(line_columns))
-                .chain(has_memberships.then(|| money(sums.memberships.unwrap_or(0))));
-            rows.push(cells.chain(figure_cells(sums, section.currency)).chain(context()).chain(optional).collect());
+        for row in &section.rows {
+            let name = name_cell(row, report.by.into());
+            lines.push(Line { name, group: Some(row), figures: Some(&row.figures), ..blank_line(section.currency) });
         }
+        let name = Cell::Text(locale.labels().total.to_owned());
+        lines.push(Line { name, figures: Some(&section.total), ..blank_line(section.currency) });
     }
-    let empty = |count| std::iter::repeat_with(|| Cell::Empty).take(count);
     for section in &report.sections {
-        let currency = section.currency;
         for (name, amount) in section.payments.iter().flat_map(|payments| money_rows(payments, locale)) {
-            let cells = [Cell::Text(name)].into_iter().chain(empty(occupancy_columns));
-            let cells = cells.chain([Cell::Text(currency.to_string())]).chain(empty(sums.len() - 2)).chain(context());
-            let cells = cells.chain(empty(usize::from(has_gifts)));
-            rows.push(
-                cells
-                    .chain([Cell::Money(Money { amount, currency })])
-                    .chain(empty(exchange_columns + line_columns))
-                    .collect(),
-            );
+            lines.push(Line { name: Cell::Text(name), payment: Some(amount), ..blank_line(section.currency) });
         }
     }
-    Table { locale, columns, rows }
+    lines
+}
+
+/// A report for the first and last of `days`.
+pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Locale) -> Table {
+    let rows: Vec<_> = lines(report, locale).into_iter().map(|line| line.columns(report, days, locale)).collect();
+    // A report without rows has its headings too.
+    let mut head = blank_line(Currency::EUR).columns(report, days, locale);
+    for row in &rows {
+        head.iter_mut().zip(row).for_each(|(column, own)| column.is_shown |= own.is_shown);
+    }
+    let cells = |row: Vec<Column>| {
+        row.into_iter().zip(&head).filter(|(_, column)| column.is_shown).map(|(own, _)| own.cell).collect()
+    };
+    let rows = rows.into_iter().map(cells).collect();
+    Table { locale, columns: head.iter().filter(|column| column.is_shown).map(|column| column.heading).collect(), rows }
 }
 
 fn name_cell(row: &RowJson, by: GroupBy) -> Cell {

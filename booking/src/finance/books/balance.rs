@@ -97,12 +97,13 @@ impl State {
                 balance.repaid += posting.billed_chargeback();
             } else if is_repayment && posting.correction.is_none() {
                 for tender in self.with_corrections(id).flat_map(|(_, posting)| &posting.tenders) {
-                    if tender.method == Method::Online {
-                        balance.refunded -= tender.amount;
-                    } else if tender.method == Method::Gift {
-                        balance.credited -= tender.amount;
-                    } else if tender.method.is_money() {
-                        balance.paid_out -= tender.amount;
+                    match tender.method {
+                        Method::Online => balance.refunded -= tender.amount,
+                        Method::Gift => balance.credited -= tender.amount,
+                        Method::Cash | Method::Card | Method::Transfer | Method::Elsewhere | Method::Register => {
+                            balance.paid_out -= tender.amount;
+                        }
+                        Method::Invoice => {}
                     }
                 }
             }

@@ -343,7 +343,7 @@ impl State {
     }
 
     fn is_manual(&self, id: PostingId, posting: &Posting) -> bool {
-        let is_external = |tender: &Tender| matches!(tender.method, Method::Online | Method::Elsewhere);
+        let is_external = |tender: &Tender| !tender.method.is_manual();
         if posting.correction.is_some() || posting.tenders.is_empty() || posting.tenders.iter().any(is_external) {
             return false;
         }

@@ -121,24 +121,43 @@ impl Figures {
     /// Adds the part of an order's figures that lies between two running totals of its payments. Tickets cannot be
     /// divided, so they count with the first payment.
     fn add_share(&mut self, whole: &Self, paid: Range<i64>, total: i64) {
+        let Self {
+            tickets,
+            free,
+            returned,
+            sold,
+            refunded,
+            exchanged_in,
+            exchanged_out,
+            exchanged,
+            online,
+            fees,
+            discounts,
+            tax,
+            gifts,
+            extras,
+            memberships,
+            donations,
+        } = *whole;
         let share = |amount| pro_rata(amount, paid.end, total) - pro_rata(amount, paid.start, total);
         if paid.start == 0 {
-            self.tickets += whole.tickets;
-            self.free += whole.free;
-            self.returned += whole.returned;
-            self.exchanged_in += whole.exchanged_in;
-            self.exchanged_out += whole.exchanged_out;
+            self.tickets += tickets;
+            self.free += free;
+            self.returned += returned;
+            self.exchanged_in += exchanged_in;
+            self.exchanged_out += exchanged_out;
         }
-        self.sold += share(whole.sold);
-        self.exchanged += share(whole.exchanged);
-        self.refunded += share(whole.refunded);
-        self.online += share(whole.online);
-        self.fees += share(whole.fees);
-        self.discounts += share(whole.discounts);
-        self.tax += share(whole.tax);
-        self.extras += share(whole.extras);
-        self.memberships += share(whole.memberships);
-        self.donations += share(whole.donations);
+        self.sold += share(sold);
+        self.exchanged += share(exchanged);
+        self.refunded += share(refunded);
+        self.online += share(online);
+        self.fees += share(fees);
+        self.discounts += share(discounts);
+        self.tax += share(tax);
+        self.gifts += share(gifts);
+        self.extras += share(extras);
+        self.memberships += share(memberships);
+        self.donations += share(donations);
     }
 
     fn add(&mut self, item: &Item, channel: Channel, kind: PostingKind) {

@@ -33,10 +33,38 @@ pub enum Method {
     Register,
 }
 
+/// Each of these matches every method, so that a new one does not compile until it has an answer.
 impl Method {
     /// Whether money changes hands. Invoices and gift vouchers only move a debt.
-    pub fn is_money(self) -> bool {
-        !matches!(self, Self::Invoice | Self::Gift)
+    pub const fn is_money(self) -> bool {
+        match self {
+            Self::Cash | Self::Card | Self::Transfer | Self::Online | Self::Elsewhere | Self::Register => true,
+            Self::Invoice | Self::Gift => false,
+        }
+    }
+
+    /// Whether staff enter it, and so can correct it.
+    pub const fn is_manual(self) -> bool {
+        match self {
+            Self::Cash | Self::Card | Self::Transfer | Self::Invoice | Self::Gift | Self::Register => true,
+            Self::Online | Self::Elsewhere => false,
+        }
+    }
+
+    /// Whether its money passes through Usher's own till, which a house with another cash register does not use.
+    pub const fn needs_own_register(self) -> bool {
+        match self {
+            Self::Cash | Self::Card => true,
+            Self::Transfer | Self::Invoice | Self::Gift | Self::Online | Self::Elsewhere | Self::Register => false,
+        }
+    }
+
+    /// Whether a payment can have several tenders of it from the same source.
+    const fn can_repeat(self) -> bool {
+        match self {
+            Self::Card | Self::Transfer | Self::Invoice | Self::Online | Self::Elsewhere | Self::Register => true,
+            Self::Cash | Self::Gift => false,
+        }
     }
 }
 
@@ -151,8 +179,8 @@ impl Desk {
         for (offered, requested) in c.tenders.iter().zip(amounts).filter(|(_, amount)| *amount != 0) {
             let mut tender = self.tender(state, offered, Money { amount: requested, ..due }, purpose)?;
             let is_cash = tender.method == Method::Cash;
-            let must_be_unique = is_cash || tender.method == Method::Gift;
-            if must_be_unique && tenders.iter().any(|other| (other.method, other.gift) == (tender.method, tender.gift))
+            if !tender.method.can_repeat()
+                && tenders.iter().any(|other| (other.method, other.gift) == (tender.method, tender.gift))
             {
                 return Err(Violation::DuplicateTender.into());
             }

@@ -93,9 +93,11 @@ impl State {
             };
             earlier.map(amount).sum()
         };
+        let mut at_till =
+            payout.tenders.iter().map(|tender| tender.method).filter(|method| method.needs_own_register());
         // Nothing says how an imported order was paid.
         !matches!(order.payment, Payment::Imported(_))
-            && [Method::Cash, Method::Card].into_iter().any(|method| -by_method(payout, method) > taken(method).max(0))
+            && at_till.any(|method| -by_method(payout, method) > taken(method).max(0))
     }
 
     /// `amount` is in minor units. False too if the payout would be refused.

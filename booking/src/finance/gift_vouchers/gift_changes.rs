@@ -280,7 +280,7 @@ impl State {
         if loaded.iter().map(|tender| -tender.amount).sum::<i64>() != gift.balance {
             return Err(Conflict::GiftSaleNotReversible.into());
         }
-        if paid.iter().any(|tender| matches!(tender.method, Method::Cash | Method::Card)) {
+        if paid.iter().any(|tender| tender.method.needs_own_register()) {
             register::require_own_register(self, gift.organization)?;
         }
         let returned = paid.iter().map(Tender::negated);

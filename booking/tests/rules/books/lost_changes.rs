@@ -11,8 +11,8 @@ use booking::command::{
     EraseCustomer, FollowLink, Invite, LinksOf, LostChangeDecision, MarkRestored, OpenSales, Pay, PlaceHold,
     RefundShowtime, ReleaseHold, ReplaceLinks, RevokeApiKey, SetResale,
 };
-use booking::customers::CustomerDetails;
 use booking::customers::consent::{Channel, ConsentAnswer, Source};
+use booking::customers::{CustomerDetails, CustomerProfile};
 use booking::finance::books::tenders::Method::{Cash, Invoice};
 use booking::finance::lost_sales::Obstacle;
 use booking::finance::lost_sales::sources::CapturedPayment;
@@ -159,6 +159,17 @@ fn create(office: &mut BoxOffice, name: &str) {
     let emails = [format!("{name}@example.org").into()].into();
     let details = CustomerDetails { name: name.into(), emails, ..CustomerDetails::default() };
     office.apply(CreateCustomer { organization: SHOP, details }.into_command()).unwrap();
+}
+
+#[test]
+fn a_lost_customer_is_listed_with_all_that_staff_must_enter_again() {
+    let new = BoxOffice::new().losing(|old| {
+        let [number, salutation, title] = ["17", "Ms", "Dr"].map(|text| Added(Some(text.into())));
+        let profile = CustomerProfile { number, salutation, title, ..CustomerProfile::default() }.into();
+        let details = CustomerDetails { name: "School".into(), is_institution: true, profile, ..Default::default() };
+        old.apply(CreateCustomer { organization: SHOP, details }.into_command()).unwrap();
+    });
+    assert_eq!(new.values(0), "name institution customer_number salutation customer_title");
 }
 
 #[test]

@@ -6,7 +6,7 @@ use super::{Parent, Person};
 use crate::catalogue::plans::Plan;
 use crate::command::reply::Reply;
 use crate::command::{AnswerRight, AreaQuantity, ChangeRenewal, Command, CustomerChange, MoveRights, RenewalChange};
-use crate::customers::CustomerDetails;
+use crate::customers::{CustomerDetails, CustomerProfile};
 use crate::identity::audit::changes::{Comparison, FieldChange, FieldValue, text};
 use crate::identity::audit::drafts::{Draft, entry};
 use crate::identity::audit::{self, Action as A, AuditLog};
@@ -125,14 +125,31 @@ fn own_draft(command: &Command, state: &State) -> Option<Draft> {
 
 /// Access needs may be about health, so they are not copied.
 fn customer_values(old: &CustomerDetails, new: &CustomerDetails) -> Vec<FieldChange> {
+    // A new field stops these two lines from compiling, and belongs in the list below.
+    let CustomerDetails { name: _, is_institution: _, emails: _, phone: _, profile } = new;
+    let CustomerProfile {
+        postal_address: _,
+        access_needs: _,
+        tags: _,
+        notes: _,
+        number: _,
+        salutation: _,
+        title: _,
+        household: _,
+    } = &**profile;
     Comparison::new(old, new)
         .value("name", |one| text(&one.name))
+        .fact("institution", |one| &one.is_institution)
         .value("email", |one| text(&one.emails.join(", ")))
         .value("phone", |one| text(&one.phone))
         .value("address", |one| text(&one.profile.postal_address))
         .value("tags", |one| text(&one.profile.tags.join(", ")))
         .value("note", |one| text(&one.profile.notes))
         .fact("accessibility", |one| &one.profile.access_needs)
+        .value("customer_number", |one| text(one.profile.number.as_deref()?))
+        .value("salutation", |one| text(one.profile.salutation.as_deref()?))
+        .value("customer_title", |one| text(one.profile.title.as_deref()?))
+        .fact("household", |one| &one.profile.household)
         .finish()
 }
 
