@@ -10,8 +10,8 @@ use booking::state::invariants;
 use booking::store::shared::Shared;
 use booking::{Change, Command, Idempotency, Loader, RULES_VERSION, Reply};
 
-use super::added_fields::{decode, encode};
-use super::fixture::{Fixture, arena, place_hold, sell};
+use crate::added_fields::{decode, encode};
+use crate::fixture::{Fixture, arena, place_hold, sell};
 
 const PLAN: PlanId = PlanId(1);
 

@@ -12,9 +12,9 @@ use booking::selling::orders::Buyer;
 use booking::time::Span;
 use booking::{Command, Idempotency, Loader, Reply};
 
-use super::accounts::{ADA, assert_invariants, begin_session, request_link, with_accounts};
-use super::fixture::{Fixture, MIDNIGHT_MS, SHOP, SHOW_START_MS, place_hold, plain_order};
-use super::mailings::{buy, showtime_fixture};
+use crate::fixture::{Fixture, MIDNIGHT_MS, SHOP, SHOW_START_MS, place_hold, plain_order};
+use crate::identity::accounts::{ADA, assert_invariants, begin_session, request_link, with_accounts};
+use crate::messages::mailings::{buy, showtime_fixture};
 
 pub(crate) const DAY: i64 = DAY_MS.cast_signed();
 

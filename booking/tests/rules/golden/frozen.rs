@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use booking::{Command, RULES_VERSION};
 
-use super::kinds::{self, variant};
+use super::kinds;
+use super::kinds::variant;
 use super::renamed::with_current_label;
 use super::tracer::trace;
 use super::{RELEASED_RULES, WHAT_TO_DO, from_hex};

@@ -13,8 +13,8 @@ use booking::identity::brand::Brand;
 use booking::ids::{EventId, ImageId, KeyId, VenueId};
 use booking::{Added, Command, State};
 
-use super::super::fixture::{event_details, venue_details};
 use super::{Generator, recent_id};
+use crate::fixture::{event_details, venue_details};
 
 impl Generator {
     fn some_image(&mut self) -> ImageId {

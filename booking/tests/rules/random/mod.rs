@@ -38,7 +38,7 @@ mod waitlist;
 use observer::Observer;
 use tally::Tally;
 
-use super::fixture::{AreaSpec, MIDNIGHT_MS, RowSpec, SHOP, SHOW_START_MS, plan, showtime_details, venue_details};
+use crate::fixture::{AreaSpec, MIDNIGHT_MS, RowSpec, SHOP, SHOW_START_MS, plan, showtime_details, venue_details};
 
 const RIVAL: OrganizationId = OrganizationId(2);
 const STEPS: u32 = 3_000;

@@ -16,8 +16,8 @@ use booking::selling::door::{Direction, Holder};
 use booking::selling::orders::{Buyer, Order, Ticket, TicketPlace};
 use booking::{Added, Command, State};
 
-use super::super::fixture::{SHOP, event_details};
 use super::Generator;
+use crate::fixture::{SHOP, event_details};
 
 /// An event with a required question for each order and an optional one for each ticket.
 pub(super) fn event_with_questions() -> EventDetails {

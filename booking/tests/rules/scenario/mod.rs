@@ -28,7 +28,7 @@ mod money;
 mod rejections;
 mod reseating;
 
-use super::fixture::{
+use crate::fixture::{
     AreaSpec, Fixture, KEY, MIDNIGHT_MS, RowSpec, SHOP, event_details, plan, showtime_details, venue_details,
 };
 

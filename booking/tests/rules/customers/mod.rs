@@ -1,0 +1,5 @@
+//! Customer records, households and consent.
+
+mod households;
+mod records;
+mod wishes;

@@ -1,0 +1,4 @@
+//! The change feed and webhooks.
+
+mod change_feed;
+mod webhooks;
