@@ -47,6 +47,14 @@ export const venues = (demo) => ({
     await page.getByLabel('Price band of all seats').fill('Best');
     await page.locator('[data-finding=wrong]').getByRole('button', { name: 'Show on the plan' }).click();
     await page.getByRole('heading', { name: 'Line 4 of the table' }).waitFor();
+    // Pointing at a seat names it, and shows its line.
+    const picture = page.locator('figure canvas');
+    const { width, height } = await picture.boundingBox();
+    for (let y = height - 60; y > 0 && !(await page.locator('figure .tip').count()); y -= 30) {
+      await picture.click({ position: { x: width / 2 - 70, y } });
+    }
+    await page.locator('figure .tip').getByText(/^Parkett A-\d · Best$/).waitFor();
+    await page.getByRole('heading', { name: 'Line 3 of the table' }).waitFor();
     await good();
 
     // Titles, merged cells, hidden sheets; and a hall that somebody drew, with its prices in colours and its stage below.

@@ -11,7 +11,7 @@ import { drawWheelchair } from './wheelchair-symbol';
 
 export type View = { scale: number; x: number; y: number };
 /** What the map is drawn with: read from the page's own tokens. */
-export type Palette = { ground: string; card: string; ink: string; ink2: string; line: string; hair: string; sold: string; focus: string; stage: string; chosen: string; tiers: string[]; faded: string[]; tierInks: string[] };
+export type Palette = { ground: string; card: string; ink: string; ink2: string; line: string; hair: string; sold: string; focus: string; warn: string; bad: string; stage: string; chosen: string; tiers: string[]; faded: string[]; tierInks: string[] };
 /** What the map needs to know besides the house. */
 export type Marks = {
   mine: ReadonlySet<number>;
@@ -27,6 +27,10 @@ export type Marks = {
   stage(): string;
   /** Never more than sections: the small map in the corner. */
   outlines?: boolean;
+  /** Draws single seats however small they are, so that each has its own colour, and names rows and seats sooner. */
+  everySeat?: boolean;
+  /** Leaves out the names of the stage, of shapes, of sections and of rows. */
+  wordless?: boolean;
 };
 
 /** Pixels of a seat below which sections are drawn (in a house with many of them earlier), dots, and from which names of rows and
@@ -36,6 +40,8 @@ const [MANY, MANY_BELOW] = [12, 6];
 const DOTS_BELOW = 7;
 const ROWS_FROM = 11;
 const NUMBERS_FROM = 22;
+/** The same two with `everySeat`. */
+const [ROWS_SOONER, NUMBERS_SOONER] = [9, 18];
 /** Shares of a seat: one that is sold, and one that somebody is buying. */
 const [GONE, GOING] = [0.36, 0.5];
 /** Pixels of a picture of all dots, at most. */
@@ -43,8 +49,8 @@ const PICTURE_MAX = 3072;
 /** There are two, for a distant and a nearer view. The one that is not needed yet is made so long after the other, in ms: the
     larger takes ten times as long. */
 const OTHER_AFTER_MS = 300;
-/** How a seat is drawn: free in a tier (0 to 4), one of these, or filtered out in a tier (`FADED` and the next four). */
-const [PALE, TAKEN, NEVER, FADED, KINDS] = [5, 6, 7, 8, 13];
+/** How a seat is drawn: one of these. From `TIERS` on there is a kind for each of the palette's tiers, then for each faded one. */
+const [PALE, TAKEN, NEVER, TIERS] = [0, 1, 2, 3];
 
 type Picture = { canvas: HTMLCanvasElement; context: CanvasRenderingContext2D; scale: number; dot: number };
 
@@ -55,7 +61,7 @@ export class SeatCanvas {
   private density = 1;
   private pictures: Picture[] = [];
   private readonly changed = new Set<number>();
-  private readonly buckets: number[][] = Array.from({ length: KINDS }, () => []);
+  private readonly buckets: number[][];
   private readonly seen: number[] = [];
   /** The chosen seats as they were last drawn. */
   private chosen: ReadonlySet<number> = new Set();
@@ -67,6 +73,7 @@ export class SeatCanvas {
 
   constructor(readonly element: HTMLCanvasElement, private readonly house: House, private readonly index: GridIndex, private palette: Palette, private readonly marks: Marks) {
     this.context = element.getContext('2d', { alpha: false }) as CanvasRenderingContext2D;
+    this.buckets = Array.from({ length: TIERS + palette.tiers.length * 2 }, () => []);
   }
 
   /** Sets the size in CSS pixels, and how many pixels of the screen one of them is: two at most. */
@@ -103,13 +110,14 @@ export class SeatCanvas {
     if (state === BLOCKED || tier === NO_TIER) return NEVER;
     if (state === SOLD) return TAKEN;
     if (state === HELD) return PALE;
-    return Math.min(tier, 4) + (this.marks.shows(tier, house.attributes[i] as number) ? 0 : FADED);
+    const colours = this.palette.tiers.length;
+    return TIERS + Math.min(tier, colours - 1) + (this.marks.shows(tier, house.attributes[i] as number) ? 0 : colours);
   }
 
   private fill(kind: number): string {
     const { palette } = this;
-    if (kind < 5) return palette.tiers[kind] as string;
-    return palette.faded[kind - FADED] ?? (kind === NEVER ? palette.hair : palette.sold);
+    if (kind < TIERS) return kind === NEVER ? palette.hair : palette.sold;
+    return palette.tiers[kind - TIERS] ?? (palette.faded[kind - TIERS - palette.tiers.length] as string);
   }
   /** What is drawn below and beside the seats. */
   private get shapes(): Shape[] {
@@ -197,7 +205,7 @@ export class SeatCanvas {
       context.fillStyle = stage ? this.palette.stage : this.palette.card;
       context.fill();
     }
-    if (shape.text && !stage) {
+    if (shape.text && !stage && !this.marks.wordless) {
       const middle = (k: 0 | 1) => (Math.min(...shape.points.map((p) => p[k])) + Math.max(...shape.points.map((p) => p[k]))) / 2;
       context.fillStyle = this.palette.ink;
       lettering(context, Math.max(TEXT * this.density, Math.min(22 * this.density, shape.size * scale)), NAMES);
@@ -235,11 +243,11 @@ export class SeatCanvas {
         context.stroke();
       } else context.fill();
     });
-    palette.tierInks.forEach((ink, kind) => {
-      for (const i of this.buckets[kind] ?? []) if ((this.house.attributes[i] as number) & WHEELCHAIR) drawWheelchair(context, px(i), py(i), size, ink);
+    palette.tierInks.forEach((ink, tier) => {
+      for (const i of this.buckets[TIERS + tier] ?? []) if ((this.house.attributes[i] as number) & WHEELCHAIR) drawWheelchair(context, px(i), py(i), size, ink);
     });
     if (!round) return;
-    if (size >= NUMBERS_FROM * this.density) this.numbers(px, py, size);
+    if (size >= (this.marks.everySeat ? NUMBERS_SOONER : NUMBERS_FROM) * this.density) this.numbers(px, py, size);
   }
 
   /** The chosen seats and the one in focus. They reach over their neighbours, so they are drawn last. */
@@ -274,9 +282,9 @@ export class SeatCanvas {
   private numbers(px: (i: number) => number, py: (i: number) => number, size: number): void {
     const { context, house, palette } = this;
     lettering(context, Math.round(size * 0.42));
-    for (const kind of [0, 1, 2, 3, 4]) {
-      context.fillStyle = palette.tierInks[kind] as string;
-      for (const i of this.buckets[kind] as number[]) {
+    for (const [tier, ink] of palette.tierInks.entries()) {
+      context.fillStyle = ink;
+      for (const i of this.buckets[TIERS + tier] as number[]) {
         const a = house.attributes[i] as number;
         if (!(a & WHEELCHAIR)) context.fillText(a & COMPANION ? '+1' : (house.numbers[i] as string), px(i), py(i));
       }
@@ -366,7 +374,7 @@ export class SeatCanvas {
       this.shape(context, { ...shape, text: '' }, scale, dx, dy);
       const chosen = this.marks.chosenIn?.(area.index);
       const colours = this.marks.shows(area.tier, 0) ? palette.tiers : palette.faded;
-      context.fillStyle = chosen ? palette.chosen : (house.areaFree[area.index] && colours[Math.min(area.tier, 4)]) || palette.sold;
+      context.fillStyle = chosen ? palette.chosen : (house.areaFree[area.index] && colours[Math.min(area.tier, colours.length - 1)]) || palette.sold;
       context.fill();
       const [[x, y], room] = [area.center, shape.rx ? shape.rx * 2 * scale : this.room(shape.points, scale)];
       const [name = '', ...more] = this.marks.areaLabel(area.index);
@@ -392,7 +400,7 @@ export class SeatCanvas {
     const key = `${scale} ${dx} ${dy} ${moving}`;
     const size = this.seatSize(view);
     const below = house.sections.length < MANY ? SECTIONS_BELOW : MANY_BELOW;
-    const level = this.marks.outlines || (size < below && house.sections.length > 1) ? 0 : size < DOTS_BELOW ? 1 : 2;
+    const level = this.marks.everySeat ? 2 : this.marks.outlines || (size < below && house.sections.length > 1) ? 0 : size < DOTS_BELOW ? 1 : 2;
     // Before anything is known of the seats there is nothing worth a picture.
     const first = level === 1 && !this.pictures.length && house.known;
     if (first) this.makePictures(scale);
@@ -416,10 +424,10 @@ export class SeatCanvas {
         this.index.within(left, top, right, bottom, this.seen);
         this.sort(this.seen);
         this.seats(scale, dx, dy, moving);
-        if (!moving && size >= ROWS_FROM) this.rowNames(scale, dx, dy);
+        if (!moving && size >= (this.marks.everySeat ? ROWS_SOONER : ROWS_FROM) && !this.marks.wordless) this.rowNames(scale, dx, dy);
       }
-      if (level) this.names(scale, dx, dy);
-      for (const { text, points, rx, ry } of this.marks.outlines ? [] : this.shapes.filter((shape) => this.isStage(shape))) {
+      if (level && !this.marks.wordless) this.names(scale, dx, dy);
+      for (const { text, points, rx, ry } of this.marks.outlines || this.marks.wordless ? [] : this.shapes.filter((shape) => this.isStage(shape))) {
         drawStageName(context, this.palette, this.density, text, points.flatMap(([x, y]) => [-1, 1].map((side): Point => [(x + side * rx) * scale + dx, (y + side * ry) * scale + dy])));
       }
     } else if (this.changed.size && level > 0) {

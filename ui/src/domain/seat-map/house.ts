@@ -4,8 +4,8 @@ import type { Schemas } from '$lib/api/client';
 import { moveAside, stageOf } from './scene';
 import type { Tier } from './tiers';
 
-type Geometry = Schemas['Geometry'];
-type Showtime = Schemas['Showtime'];
+type Geometry = Omit<Schemas['Geometry'], 'name' | 'size'>;
+type Showtime = { price_tiers: Pick<Schemas['Showtime']['price_tiers'][number], 'id' | 'categories'>[] };
 export type { Money, Tier, TicketType } from './tiers';
 export type Row = { label: string; section: number; seats: number[] };
 /** `short` is its name without a word that the names of all with seats begin with; `tiers` are those of its seats, the dearest first;
@@ -122,7 +122,8 @@ export class House {
   /** Free seats by section and by tier, of the tiers and kinds that are shown. */
   readonly freeInSection: Uint32Array;
 
-  constructor(geometry: Geometry, readonly tiers: Tier[], showtime: Showtime) {
+  /** With `keepsPositions`, sections that cover each other are not moved apart, because whoever checks a plan must see that. */
+  constructor(geometry: Geometry, readonly tiers: Tier[], showtime: Showtime, { keepsPositions = false } = {}) {
     const places = geometry.places;
     const n = (this.count = places.length);
     this.x = new Float32Array(n);
@@ -160,7 +161,7 @@ export class House {
     this.readAreas(geometry, tierOf);
     const seats = geometry.sections.map((): number[] => []);
     this.section.forEach((section, i) => seats[section]?.push(i));
-    moveAside(this, seats, this.pitch, this.focal[0]);
+    if (!keepsPositions) moveAside(this, seats, this.pitch, this.focal[0]);
     // Whoever drew more than seats drew the stage too.
     this.stage = this.decoration.length || this.areas.length ? undefined : stageOf(this, this.focal, this.pitch);
     this.readSections(geometry);
@@ -203,9 +204,11 @@ export class House {
       if (known) known.seats.push(...seats);
       else rows.set(key, { label: row.label, section: row.section, seats });
     });
+    const rowsBySection = geometry.sections.map((): Row[] => []);
+    for (const row of rows.values()) rowsBySection[row.section]?.push(row);
     const margin = this.pitch * 0.7;
     geometry.sections.forEach((section, index) => {
-      const own = [...rows.values()].filter((row) => row.section === index);
+      const own = rowsBySection[index] as Row[];
       for (const row of own) row.seats.sort((a, b) => (this.x[a] as number) - (this.x[b] as number) || (this.y[a] as number) - (this.y[b] as number));
       for (const row of own) this.turn(row.seats);
       const seats = own.flatMap((row) => row.seats);

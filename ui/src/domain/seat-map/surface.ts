@@ -21,7 +21,7 @@ export function paletteOf(box: HTMLElement): Palette {
   const channels = (colour: string) => colour.match(/[\d.]+/g)?.slice(0, 3).map(Number) ?? [];
   const hall = channels(of('hall'));
   const faded = five('tier').map((colour) => `rgb(${channels(colour).map((value, k) => Math.round(value * FADED + (hall[k] ?? 0) * (1 - FADED)))})`);
-  const found = { faded, stage: of('stage'), chosen: of('ok'), ground: of('hall'), card: of('card'), ink: of('ink'), ink2: of('ink-2'), line: of('line'), hair: of('hair'), sold: of('sold'), focus: of('focus'), tiers: five('tier'), tierInks: five('tier-ink') };
+  const found = { faded, stage: of('stage'), chosen: of('ok'), ground: of('hall'), card: of('card'), ink: of('ink'), ink2: of('ink-2'), line: of('line'), hair: of('hair'), sold: of('sold'), focus: of('focus'), warn: of('warn'), bad: of('bad'), tiers: five('tier'), tierInks: five('tier-ink') };
   probe.remove();
   return found;
 }

@@ -3,8 +3,8 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { Work } from '$lib/components/work.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import type { Mark } from './colours';
-  import Drawing from './Drawing.svelte';
+  import type { Mark } from './plan-canvas';
+  import SeatingPlanPreview from './SeatingPlanPreview.svelte';
   import { word } from './words';
 
   let { showtime, plan }: { showtime: string; plan: string } = $props();
@@ -48,7 +48,7 @@
       </p>{/if}
     {#if seats.length}
       <p>{word(move.possible ? 'venues.on.new' : 'venues.on.old')}</p>
-      <Drawing plan={geometry} name={word('venues.drawn', { name: geometry.name })} {marks} legend={false} />
+      <SeatingPlanPreview plan={geometry} name={geometry.name} {marks} legend={false} />
       <ul class="plain">
         {#each seats as seat (seat.id)}
           <li>

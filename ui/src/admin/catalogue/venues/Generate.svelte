@@ -6,14 +6,15 @@
   import { store, stored, visit } from '$lib/api/storage';
   import { Work } from '$lib/components/work.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { type Draft, HALL, type Hall, HALLS, planOf, section } from './draft';
-  import Drawing from './Drawing.svelte';
+  import SeatingPlanPreview from './SeatingPlanPreview.svelte';
   import Facts from './Facts.svelte';
   import { hallOf } from './hall';
   import Section from './Section.svelte';
   import Stored from './Stored.svelte';
-  import { isAboutPlan, keep, plansOf, Trial } from './trial.svelte';
+  import { isAboutPlan, keep, plansOf } from './trial.svelte';
   import { about, word } from './words';
 
   let { id }: { id: string } = $props();
@@ -29,7 +30,7 @@
   let hall: Hall = $state(last);
   let draft: Draft = $state(drafts[last] ?? HALL[last]());
   let done: { plan: Schemas['Plan']; known: boolean } | undefined = $state.raw();
-  const [work, trial] = [new Work(), new Trial()];
+  const work = new Work();
   const asked = $derived(planOf(draft));
   const drawn = $derived(hallOf(asked));
   const isVersion = $derived(names.includes(draft.name.trim()));
@@ -41,11 +42,10 @@
   onMount(() => void load());
   const send = (body: Schemas['GeneratedPlan'], preview: boolean) =>
     given(client.POST('/api/v1/venues/{venue}/plans/generate', { params: { path: { venue: id }, query: preview ? { preview } : {} }, body }));
+  const preview = new Query(() => asked, (body) => send(body, true), { waitMs: 350 });
   $effect(() => {
-    const body = asked;
     drafts = { ...drafts, [hall]: $state.snapshot(draft) };
     store(WRITTEN, { hall, drafts }, visit);
-    trial.ask(() => send(body, true));
   });
   /** Begins with another hall; what was written of this one is there again when one comes back. */
   const begin = (to: Hall) => {
@@ -54,8 +54,9 @@
     draft = { ...(drafts[to] ?? HALL[to]()), name };
   };
   const save = () => work.do(async () => {
-    if (!trial.answer) return;
-    done = await keep(id, trial.answer, () => send(asked, false));
+    const [body, plan] = [asked, preview.current];
+    if (!plan) return;
+    done = await keep(id, plan, () => send(body, false));
     visit.set(WRITTEN);
   });
   const again = () => {
@@ -64,7 +65,7 @@
     draft = HALL[hall]();
   };
 
-  const refused = $derived(isAboutPlan(trial.problem) ? trial.problem : undefined);
+  const refused = $derived(isAboutPlan(preview.problem) ? preview.problem : undefined);
   /** What is wrong with a field, which the server names by its pointer. */
   const wrong = (pointer: string): string | undefined => {
     const at = refused?.pointer ?? '';
@@ -79,11 +80,11 @@
 <Head title={word('venues.generate')} sub={venue?.name} back={{ href: '/admin/venues', name: word('venues') }}>
   {#if !done}
     {#if refused}<span class="small bad" id="why">{word('venues.wrong')}</span>{/if}
-    <button class="button main" type="button" aria-describedby={refused ? 'why' : undefined} disabled={work.busy || !trial.answer} onclick={save}>{trial.answer ? word('venues.store', { n: trial.answer.places }) : word('venues.store.none')}</button>
+    <button class="button main" type="button" aria-describedby={refused ? 'why' : undefined} disabled={work.busy || !preview.isCurrent} onclick={save}>{preview.current ? word('venues.store', { n: preview.current.places }) : word('venues.store.none')}</button>
   {/if}
 </Head>
 {#if work.problem}<Refusal problem={work.problem} retry={venue ? undefined : load} />{/if}
-{#if trial.problem && !refused}<Refusal problem={trial.problem} retry={() => trial.ask(() => send(asked, true))} />{/if}
+{#if preview.problem && !refused}<Refusal problem={preview.problem} retry={preview.reload} />{/if}
 
 {#if done}
   <Stored {...done} onmore={again} />
@@ -117,8 +118,8 @@
     </form>
     <div class="card drawn">
       {#if nowhere}<p class="note bad" role="alert">{nowhere}</p>{/if}
-      {#if drawn}<Drawing plan={drawn} name={word('venues.drawn', { name: draft.name })} />{:else}<p class="in">{word('venues.too.many')}</p>{/if}
-      {#if trial.answer}<div class="in facts"><Facts plan={trial.answer} /></div>{/if}
+      {#if drawn}<SeatingPlanPreview plan={drawn} name={draft.name} />{:else}<p class="in">{word('venues.too.many')}</p>{/if}
+      {#if preview.current}<div class="in facts"><Facts plan={preview.current} /></div>{/if}
     </div>
   </div>
 {/if}

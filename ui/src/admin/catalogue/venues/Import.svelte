@@ -7,10 +7,10 @@
   import { Work } from '$lib/components/work.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import Drawing from './Drawing.svelte';
+  import SeatingPlanPreview from './SeatingPlanPreview.svelte';
   import Facts from './Facts.svelte';
   import { type Finding, Importing, importing } from './importing.svelte';
-  import type { Mark } from './colours';
+  import type { Mark } from './plan-canvas';
   import Stored from './Stored.svelte';
   import { COLUMNS, type Line } from '$admin/shared/spreadsheets/table';
   import { CODE_PAGES, type CodePage } from '$admin/shared/spreadsheets/text';
@@ -29,7 +29,7 @@
   let over = $state(false);
   let chosen: Finding | undefined = $state.raw();
   let line = $state(0);
-  let drawing: Drawing | undefined = $state();
+  let drawing: SeatingPlanPreview | undefined = $state();
   /** What plans of this venue are called. */
   let names: string[] = $state.raw([]);
   const work = new Work();
@@ -152,7 +152,7 @@
   <div class="split">
     <div class="stack">
       {#if it.made}
-        <div class="card"><Drawing bind:this={drawing} plan={it.made.plan} name={word('venues.drawn', { name: it.name })} {marks} onpick={pick} /></div>
+        <div class="card"><SeatingPlanPreview bind:this={drawing} plan={it.made.plan} name={it.name} {marks} onpick={pick} /></div>
         {#if around.length}
           <section class="card" aria-labelledby="excerpt">
             <header><h2 id="excerpt">{word('venues.excerpt', { line: String(line) })}</h2></header>

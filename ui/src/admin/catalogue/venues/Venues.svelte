@@ -15,7 +15,7 @@
   import { playing } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization } from '$admin/shared/session/session.svelte';
-  import Sketch from './Sketch.svelte';
+  import SeatingPlanThumbnail from './SeatingPlanThumbnail.svelte';
   import { csvOfPlan } from '$admin/shared/spreadsheets/table';
   import { type Kept, plansOf } from './trial.svelte';
   import VenueForm from './VenueForm.svelte';
@@ -100,7 +100,7 @@
               <tbody>
                 {#each shown(venue.id) as { plan, older, behind, old } (plan.id)}
                   <tr data-plan={plan.id} class:old>
-                    <th class="whole" scope="row"><div class="plan"><Sketch plan={plan.id} /><div><a href="/admin/plan/{plan.id}">{plan.name}</a>{#if older} <button class="button quiet" type="button" aria-expanded={!!open[plan.id]} onclick={() => (open[plan.id] = !open[plan.id])}>{word('venues.older', { n: older })}</button>{/if}
+                    <th class="whole" scope="row"><div class="plan"><SeatingPlanThumbnail plan={plan.id} /><div><a href="/admin/plan/{plan.id}">{plan.name}</a>{#if older} <button class="button quiet" type="button" aria-expanded={!!open[plan.id]} onclick={() => (open[plan.id] = !open[plan.id])}>{word('venues.older', { n: older })}</button>{/if}
                       {#if behind}<br /><a class="behind" href="/admin/plan-move/{plan.id}">{word('venues.behind', { n: behind })}</a>{/if}<br /><span class="acts"><a href="/admin/plan/{plan.id}" aria-label={about('venues.edit', plan.name)}>{word('venues.edit')}</a><a href="/admin/plan-move/{plan.id}" aria-label={about('venues.move', plan.name)}>{word('venues.move')}</a><button type="button" aria-label={word('venues.save.of', { name: plan.name, kind: 'CSV' })} onclick={() => saveCsv(plan)}>CSV</button><button type="button" aria-label={word('venues.save.of', { name: plan.name, kind: 'JSON' })} onclick={() => saveJson(plan)}>JSON</button>{#if dates && !dates[plan.id]}<button type="button" aria-label={about('venues.plan.delete', plan.name)} onclick={() => (asks = plan)}>{word('venues.plan.delete')}</button>{/if}</span></div></div></th>
                     <td class="n" data-name={word('venues.seats')}>{word('venues.n', { n: plan.seats })}</td>
                     <td class="n" data-name={word('venues.standing')}>{plan.places > plan.seats ? word('venues.n', { n: plan.places - plan.seats }) : '–'}</td>

@@ -3,7 +3,7 @@
 import type { Schemas } from '$lib/api/client';
 import { PLAN_PLACES_MAX } from '$admin/kit/limits';
 import { AREA, Making, ROW_GAP, SEAT_GAP } from './making';
-import type { Plan } from '$admin/shared/plans/scene';
+import type { Plan } from '$admin/shared/plans/plan';
 
 type Block = Schemas['GeneratedRows'];
 const MARGIN = 60;

@@ -2,7 +2,7 @@
 //! is wrong with them the server says; here they are only drawn, and each seat knows where in the file it stands.
 import { type Column, type Line, numberOf } from '$admin/shared/spreadsheets/table';
 import { seatOrder, textOrder } from './order';
-import type { Plan } from '$admin/shared/plans/scene';
+import type { Plan } from '$admin/shared/plans/plan';
 
 /** What the server gives categories without a colour (`plans/csv/making.rs`), and its distances where a table has no positions. */
 const COLOURS = ['#0072b2', '#e69f00', '#009e73', '#cc79a7', '#56b4e9', '#d55e00', '#8a6fdf', '#7f7f7f'];

@@ -1,7 +1,7 @@
 //! Tables of seats as people save them: text taken apart into lines and cells, the line that names the columns, and which column is
 //! which. What is sent to the server is written anew; it knows which line of the file each of its lines is.
 
-import type { Plan } from '$admin/shared/plans/scene';
+import type { Plan } from '$admin/shared/plans/plan';
 
 /** A line with anything in it, by its number in the file; of a spreadsheet also the colours of its cells, and whether it is hidden or struck through. */
 export type Line = { line: number; cells: string[]; fills?: string[]; hidden?: boolean; struck?: boolean };
