@@ -47,6 +47,6 @@ pub(crate) async fn change(
     let same = app.cluster.state().plans().find(|plan| plan.venue == venue && plan.hash == changed.hash()).cloned();
     match same {
         Some(plan) => ApiResponse::ok(&view(&plan, Some(plan.id), None)),
-        None => import_or_preview(&app, &request, venue, false, move || Ok((changed, Vec::new()))).await,
+        None => import_or_preview(&app, &request, venue, None, move || Ok((changed, Vec::new()))).await,
     }
 }

@@ -96,9 +96,18 @@ pub(crate) struct PreviewJson {
     /// Groups of adjacent seats as `[first, length]`, in ascending order.
     #[schema(value_type = Vec<Vec<u32>>)]
     runs: Vec<(u32, u32)>,
+    /// Only for a generated plan: what a seat map needs to draw it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<plan_import::geometry::GeometryJson>)]
+    geometry: Option<serde_json::Value>,
 }
 
 impl PreviewJson {
+    fn with_geometry(plan: &Plan) -> Self {
+        let geometry = plan_import::geometry::serialize(plan, None).ok();
+        Self { geometry: geometry.and_then(|bytes| serde_json::from_slice(&bytes).ok()), ..Self::from_plan(plan) }
+    }
+
     fn from_plan(plan: &Plan) -> Self {
         let mut places = vec![0_u32; plan.categories.len()];
         let seat_categories = plan.seats.iter().map(|s| (Some(s.category), 1));
@@ -114,6 +123,7 @@ impl PreviewJson {
             categories: categories.map(|(c, places)| CategorySummary { name: c.name.clone(), places }).collect(),
             attributes: attributes.collect(),
             runs: plan.runs.iter().map(|r| (r.first, r.len)).collect(),
+            geometry: None,
         }
     }
 }
@@ -191,7 +201,7 @@ pub(crate) async fn create(
         let text = encoding::decode(&body, charset.as_deref())?;
         if csv { csv::parse(&text, &name) } else { json::parse(&text) }
     };
-    import_or_preview(&app, &request, venue, query.preview, parse).await
+    import_or_preview(&app, &request, venue, query.preview.then_some(PreviewJson::from_plan), parse).await
 }
 
 #[utoipa::path(post, path = "/api/v1/venues/{venue}/plans/generate", tag = "Seating",
@@ -209,7 +219,10 @@ pub(crate) async fn generate(
 ) -> Result<ApiResponse, Problem> {
     let query: ImportQuery = request.query()?;
     let hall: generate::HallBody = request.json()?;
-    import_or_preview(&app, &request, venue, query.preview, move || generate::build(&hall)).await
+    import_or_preview(&app, &request, venue, query.preview.then_some(PreviewJson::with_geometry), move || {
+        generate::build(&hall)
+    })
+    .await
 }
 
 /// Runs `parse` on the blocking pool, then proposes the plan or only returns a preview.
@@ -217,7 +230,7 @@ async fn import_or_preview(
     app: &App,
     request: &WriteRequest,
     venue: VenueId,
-    preview: bool,
+    preview: Option<fn(&Plan) -> PreviewJson>,
     parse: impl FnOnce() -> Result<(ParsedPlan, Vec<String>), plan_import::Error> + Send + 'static,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
@@ -231,11 +244,13 @@ async fn import_or_preview(
             None => Ok((plan, warnings)),
         }
     };
-    if preview {
+    if let Some(preview) = preview {
         app.must_find(|s| s.venue(venue).filter(|v| v.organization == organization).map(|_| ())).await?;
-        let (plan, warnings) = app.catalogue.plan_pool.run(parse).await??;
-        let response = PlanJson { preview: Some(PreviewJson::from_plan(&plan)), ..view(&plan, None, Some(warnings)) };
-        return ApiResponse::ok(&response);
+        let respond = move || {
+            let (plan, warnings) = parse()?;
+            ApiResponse::ok(&PlanJson { preview: Some(preview(&plan)), ..view(&plan, None, Some(warnings)) })
+        };
+        return app.catalogue.plan_pool.run(respond).await?;
     }
     let (plan, warnings) = app.catalogue.plan_pool.run(parse).await??;
     let plan = Arc::new(plan);

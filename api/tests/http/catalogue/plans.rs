@@ -75,8 +75,11 @@ async fn a_simple_hall_is_generated_from_a_short_description() {
         "sections": [{"name": "Parquet", "rows": 10, "seats": 20, "aisles": [10], "curve_degrees": 40,
             "numbering": "odd_even", "categories": [{"category": "A", "to": "C"}, {"category": "B"}]}],
         "areas": [{"name": "Gallery", "capacity": 80}]});
-    node.staff("POST", &format!("{path}?preview=true"), &hall).await.expect(200);
+    let previewed = node.staff("POST", &format!("{path}?preview=true"), &hall).await.expect(200);
     let created = node.staff("POST", &path, &hall).await.expect(201);
+    let stored = node.staff("GET", &format!("/api/v1/plans/{}/geometry", id(&created)), &Value::Null).await.expect(200);
+    assert_eq!(stored["places"].as_array().unwrap().len(), 200);
+    assert_eq!(previewed["preview"]["geometry"]["places"], stored["places"]);
     assert_eq!((created["places"].as_u64(), created["warnings"].as_array().unwrap().len()), (Some(280), 0));
     let wrong = json!({"name": "Hall", "sections": [{"name": "P", "rows": 2, "seats": 2, "categories": []}]});
     let refused = node.staff("POST", &path, &wrong).await.problem(422, "invalid-plan");

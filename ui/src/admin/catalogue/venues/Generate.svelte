@@ -11,7 +11,6 @@
   import { type Draft, HALL, type Hall, HALLS, planOf, section } from './draft';
   import SeatingPlanPreview from './SeatingPlanPreview.svelte';
   import Facts from './Facts.svelte';
-  import { hallOf } from './hall';
   import Section from './Section.svelte';
   import Stored from './Stored.svelte';
   import { isAboutPlan, keep, plansOf } from './trial.svelte';
@@ -32,7 +31,6 @@
   let done: { plan: Schemas['Plan']; known: boolean } | undefined = $state.raw();
   const work = new Work();
   const asked = $derived(planOf(draft));
-  const drawn = $derived(hallOf(asked));
   const isVersion = $derived(names.includes(draft.name.trim()));
 
   const load = () => work.do(async () => {
@@ -42,7 +40,8 @@
   onMount(() => void load());
   const send = (body: Schemas['GeneratedPlan'], preview: boolean) =>
     given(client.POST('/api/v1/venues/{venue}/plans/generate', { params: { path: { venue: id }, query: preview ? { preview } : {} }, body }));
-  const preview = new Query(() => asked, (body) => send(body, true), { waitMs: 350 });
+  const preview = new Query(() => asked, (body) => send(body, true), { waitMs: 150 });
+  const drawn = $derived(preview.value?.preview?.geometry);
   $effect(() => {
     drafts = { ...drafts, [hall]: $state.snapshot(draft) };
     store(WRITTEN, { hall, drafts }, visit);
@@ -118,7 +117,7 @@
     </form>
     <div class="card drawn">
       {#if nowhere}<p class="note bad" role="alert">{nowhere}</p>{/if}
-      {#if drawn}<SeatingPlanPreview plan={drawn} name={draft.name} />{:else}<p class="in">{word('venues.too.many')}</p>{/if}
+      {#if drawn}<SeatingPlanPreview plan={drawn} name={draft.name} />{/if}
       {#if preview.current}<div class="in facts"><Facts plan={preview.current} /></div>{/if}
     </div>
   </div>

@@ -1,7 +1,6 @@
 //! A description becomes the numbers that the server takes.
 import { expect, test } from 'vitest';
 import { addCategory, HALL, HALLS, planOf, seatsIn, section } from './draft';
-import { hallOf } from './hall';
 
 test('lists are read as people write them', () => {
   const stalls = section(' Stalls ', { rows: 2, seats: '20', aisles: '10 and 5, 10', wheelchairs: 'a1, A 2; B-7', categories: [{ category: 'Best', to: 1 }, { category: 'Good', to: 0 }] });
@@ -23,7 +22,6 @@ test('a category for the rows behind takes half of the last one’s, and keeps i
   expect(tos()).toEqual(['6', '7', undefined]);
 });
 
-test('every hall to begin with can be drawn', () => expect(HALLS.map((hall) => hallOf(planOf(HALL[hall]()))?.places.length)).toEqual([240, 440, 0]));
 
 test('no hall to begin with numbers its seats odd and even', () => {
   expect(HALLS.flatMap((hall) => HALL[hall]().sections).map(({ numbering }) => numbering)).not.toContain('odd_even');

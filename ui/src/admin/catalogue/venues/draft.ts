@@ -1,6 +1,6 @@
 //! A hall as somebody describes it in a form, and halls to begin with.
 import type { Schemas } from '$lib/api/client';
-import { rowLabel } from './hall';
+import { rowLabel } from './row-labels';
 import { word } from './words';
 
 /** Lists of numbers are texts. A category goes up to the so many-th row from the front; the last one to the end. */
