@@ -1,6 +1,6 @@
-import { createRawSnippet, flushSync, mount, unmount } from 'svelte';
+import { type ComponentProps, createRawSnippet, flushSync, mount, unmount } from 'svelte';
 import { afterEach, beforeAll, expect, test } from 'vitest';
-import { Refused } from '$lib/api/problem';
+import { type Problem, Refused } from '$lib/api/problem';
 import { loadWords } from '$lib/i18n/words.svelte';
 import ActionDialog from './ActionDialog.svelte';
 
@@ -9,7 +9,7 @@ beforeAll(() => loadWords('en'));
 afterEach(() => unmount(dialog));
 
 /** Every request of this dialog fails with `status`. */
-function open(status: number, ready = true) {
+function open(status: number, more: Partial<ComponentProps<typeof ActionDialog>> = {}) {
   const request = { amount: 1 };
   const keys: (string | undefined)[] = [];
   async function run(headers: Record<string, string>): Promise<void> {
@@ -17,7 +17,7 @@ function open(status: number, ready = true) {
     throw new Refused({ code: 'internal', status });
   }
   const children = createRawSnippet(() => ({ render: () => '<p></p>' }));
-  const props = { title: 'Pay?', does: 'Pay', ready, request, run, children, onno: () => undefined };
+  const props = { title: 'Pay?', does: 'Pay', request, run, children, onno: () => undefined, ...more };
   dialog = mount(ActionDialog, { target: document.body, props });
   flushSync();
   return { request, keys };
@@ -58,7 +58,16 @@ test('a double click sends one request', async () => {
 });
 
 test('nothing is sent until it is ready', async () => {
-  const { keys } = open(0, false);
+  const { keys } = open(0, { ready: false });
   await press();
   expect(keys).toEqual([]);
+});
+
+test('a dialog can put a refusal in its own words', async () => {
+  const refusal = createRawSnippet<[Problem]>((problem) => ({
+    render: () => `<p role="alert">${problem().status}</p>`,
+  }));
+  open(412, { refusal });
+  await press();
+  expect([...document.querySelectorAll('[role=alert]')].map((alert) => alert.textContent)).toEqual(['412']);
 });

@@ -1,30 +1,23 @@
 <!-- Chooses this performance, all upcoming ones of its event, or some of them. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { untrack } from 'svelte';
   import Exact from '$lib/components/Exact.svelte';
-  import { Work } from '$lib/components/work.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { type Performance, upcoming, whenOf } from './showtime-scope';
   import { t } from 'texts:admin-house';
 
   type Props = { current: Performance; sameVenue?: boolean; onchange: (chosen: Performance[]) => void };
   let { current, sameVenue = false, onchange }: Props = $props();
-  const work = new Work();
-  let run: Performance[] = $state.raw([]);
+  const coming = Query.of(() => upcoming(current.event, sameVenue ? current.venue : undefined));
+  const run = $derived(coming.value ?? []);
   let scope: 'this' | 'all' | 'some' = $state('this');
-  let ticked: string[] = $state([]);
+  let ticked = $state([untrack(() => current.id)]);
   const offered = $derived(run.some(({ id }) => id === current.id) ? run : [current, ...run]);
   const choices = $derived({ this: [current], all: run, some: offered.filter(({ id }) => ticked.includes(id)) });
-
-  const load = () =>
-    work.do(async () => {
-      run = await upcoming(current.event, sameVenue ? current.venue : undefined);
-      ticked = [current.id];
-    });
-  onMount(load);
 </script>
 
-{#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
+{#if coming.problem}<Refusal problem={coming.problem} retry={coming.reload} />{/if}
 {#if offered.length > 1}
   <fieldset onchange={() => onchange(choices[scope])}>
     <legend class="vh">{t('scope')}</legend>

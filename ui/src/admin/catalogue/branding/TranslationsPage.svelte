@@ -1,6 +1,5 @@
 <!-- One table for the names of ticket types, price bands, fees and links in each of the shop's languages. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
   import { every } from '$lib/api/every';
   import { languageName } from '$lib/i18n/format';
@@ -8,9 +7,11 @@
   import { Work } from '$lib/components/work.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import { type Listed, pages, toCome } from '$admin/shared/showtimes/programme';
+  import Loaded from '$admin/kit/Loaded.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization } from '$admin/shared/session/session.svelte';
-  import { type Edit, type Name, namesOf, patchOf, translationOf, type Translations } from './translatable-names';
+  import { type Edit, namesOf, patchOf, translationOf, type Translations } from './translatable-names';
   import { t } from 'texts:admin+admin-branding';
 
   let { id: _ }: { id: string } = $props();
@@ -19,7 +20,6 @@
   const languages = Object.keys(LANGUAGES);
   const work = new Work();
   const own = () => ({ params: { path: { organization: organization() ?? '' } } });
-  let names: Name[] | undefined = $state.raw();
   let saved: Translations = $state.raw({});
   let edits: Edit[] = $state.raw([]);
   let isSaved = $state(false);
@@ -41,16 +41,15 @@
     return next;
   }
 
-  const load = () =>
-    work.do(async () => {
-      const [brand, performances] = await Promise.all([
-        given(client.GET('/api/v1/organizations/{organization}', own())),
-        readPerformances(),
-      ]);
-      saved = brand.translations ?? {};
-      names = namesOf(performances, brand.links ?? [], saved);
-    });
-  onMount(() => void load());
+  const translatable = Query.of(async () => {
+    const [brand, performances] = await Promise.all([
+      given(client.GET('/api/v1/organizations/{organization}', own())),
+      readPerformances(),
+    ]);
+    saved = brand.translations ?? {};
+    return namesOf(performances, brand.links ?? [], saved);
+  });
+  const names = $derived(translatable.value);
 
   const editOf = (language: string, text: string) =>
     edits.find((one) => one.language === language && one.text === text);
@@ -79,7 +78,8 @@
     </button>{/if}
 </Head>
 <p class="lead">{t('translations.lead')}</p>
-{#if work.problem}<Refusal problem={work.problem} retry={names ? undefined : load} />{/if}
+{#if work.problem}<Refusal problem={work.problem} />{/if}
+<Loaded of={translatable} />
 {#if names?.length}
   <form id="translations" class="slip" onsubmit={save}>
     <table>

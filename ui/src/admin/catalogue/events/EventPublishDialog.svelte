@@ -1,6 +1,6 @@
 <!-- Publishes an event and puts its performances on sale in one step, from any of its tabs. -->
 <script lang="ts">
-  import { onMount, type Snippet } from 'svelte';
+  import { type Snippet } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
   import { list } from '$lib/i18n/format';
   import { sayIf } from '$lib/i18n/words.svelte';
@@ -30,32 +30,25 @@
   };
   let { event, dates, edits, pricesOf, partSize, publish, children, ondone, onclose }: Props = $props();
   const work = new Work();
-  let gaps: Schemas['Gap'][] = $state.raw([]);
   /** Set if the performances were changed but the event could not be published. */
   let unfinished: Row[] | undefined = $state.raw();
 
   const params = $derived({ path: { event: event.id } });
+  // The server checks again when it publishes, so the page can do without this list.
+  const check = Query.of(() => given(client.GET('/api/v1/events/{event}/check', { params })));
   const isFilled = ({ code, of }: Schemas['Gap']) =>
     code === 'on-sale'
       ? edits.length > 0
       : ['prices', 'unpriced'].includes(code) && edits.some(({ id, patch }) => id === of && patch.price_tiers);
-  const open = $derived(gaps.filter((gap) => !isFilled(gap)));
+  const open = $derived(check.value?.missing.filter((gap) => !isFilled(gap)) ?? []);
   const untaxed = $derived(countUntaxed(dates, edits, Date.now()));
   const repriced = $derived(new Set(edits.filter(({ patch }) => patch.price_tiers).map(({ id }) => id)));
-  const allExtras = new Query(
-    () => true,
-    () => readExtras(),
-  );
+  const allExtras = Query.of(readExtras);
   const extras = $derived(allExtras.value?.filter(({ offered }) => offered) ?? []);
   const ownExtras = $derived(extras.filter(({ events }) => events.includes(event.id)).map(({ name }) => name));
   const blocking = $derived(open.filter((gap) => gap.blocks));
   const names = (some: Schemas['Gap'][]) =>
     list([...new Set(some.map((gap) => sayIf(`event.gap.${gap.code}`) ?? gap.detail))]);
-
-  onMount(async () => {
-    // The server checks again when it publishes, so the page can do without this list.
-    gaps = (await given(client.GET('/api/v1/events/{event}/check', { params })).catch(() => undefined))?.missing ?? [];
-  });
 
   async function finish(changed: Row[]): Promise<void> {
     await work.do(

@@ -1,10 +1,10 @@
 <!-- Creates and revokes the link with which a promoter follows an event's sales. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { client, given } from '$lib/api/client';
   import { Work } from '$lib/components/work.svelte';
   import Copy from '$admin/kit/Copy.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { t } from 'texts:admin-event';
 
@@ -12,25 +12,24 @@
   const PATH = '/api/v1/events/{event}/promoter-link';
   const params = $derived({ path: { event } });
   const work = new Work();
-  let url: string | null | undefined = $state();
+  const link = Query.of(async () => (await given(client.GET(PATH, { params }))).url ?? null);
+  const url = $derived(link.value);
   let isAsking = $state(false);
 
-  const load = () => work.do(async () => ({ url } = await given(client.GET(PATH, { params }))));
-  const create = () => work.do(async () => ({ url } = await given(client.PUT(PATH, { params }))));
-  const revoke = () =>
-    work.do(async () => {
-      isAsking = false;
-      await given(client.DELETE(PATH, { params }));
-      url = null;
-    });
-  onMount(load);
+  const create = () => work.do(async () => link.set((await given(client.PUT(PATH, { params }))).url ?? null));
+  async function revoke(headers: Record<string, string>): Promise<void> {
+    await given(client.DELETE(PATH, { params, headers }));
+    link.set(null);
+    isAsking = false;
+  }
 </script>
 
 <section class="card">
   <header><h2 id="promoter">{t('event.promoter')}</h2></header>
   <div class="in stack">
     <p class="dim">{t('event.promoter.more')}</p>
-    {#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
+    {#if link.problem}<Refusal problem={link.problem} retry={link.reload} />{/if}
+    {#if work.problem}<Refusal problem={work.problem} />{/if}
     {#if url}
       <input
         class="input"
@@ -41,25 +40,25 @@
       />
       <div class="row">
         <Copy text={url} label={t('event.promoter.copy')} />
-        <button class="button stop push" type="button" disabled={work.busy} onclick={() => (isAsking = true)}>
+        <button class="button stop push" type="button" onclick={() => (isAsking = true)}>
           {t('event.promoter.revoke')}
         </button>
       </div>
-    {:else if !work.problem}
-      <button class="button" type="button" disabled={work.busy} onclick={create}>
+    {:else if !link.problem}
+      <button class="button" type="button" disabled={work.busy || link.isLoading} onclick={create}>
         {t('event.promoter.create')}
       </button>
     {/if}
   </div>
 </section>
 {#if isAsking}
-  <Confirm
+  <ActionDialog
     title={t('event.promoter.sure')}
     does={t('event.promoter.revoke')}
     grave
-    onyes={revoke}
+    run={revoke}
     onno={() => (isAsking = false)}
   >
     <p>{t('event.promoter.sure.more')}</p>
-  </Confirm>
+  </ActionDialog>
 {/if}

@@ -10,6 +10,8 @@
   import Head from '$admin/shared/navigation/Head.svelte';
   import Field from '$admin/kit/Field.svelte';
   import { EXTRA_VARIANTS_MAX } from '$admin/kit/limits';
+  import Loaded from '$admin/kit/Loaded.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { currencies, houseCurrency } from '$admin/shared/books/currencies';
   import { Catalogue } from '$admin/catalogue/promo-codes/catalogue.svelte';
@@ -38,8 +40,11 @@
     showsFaults = isUnratedExtra(extra);
     return draftOf(extra);
   }
-  const load = () => work.do(async () => ([draft] = await Promise.all([read(), catalogue.load()])));
-  void load();
+  const saved = Query.of(() => Promise.all([read(), catalogue.load()]), { onvalue: ([found]) => (draft = found) });
+  function reload(): void {
+    work.problem = undefined;
+    void saved.reload();
+  }
 
   async function addVariant(): Promise<void> {
     draft?.variants.push({ name: '', price: '' });
@@ -62,14 +67,17 @@
 </script>
 
 <Head title={isNew ? t('setup.extra.new') : savedName || '…'} back={{ href: '/admin/extras', name: t('setup.extras') }}>
-  <button class="button main" form="extra" disabled={work.busy || !draft}>{shared('books.save')}</button>
+  <button class="button main" form="extra" disabled={work.busy || saved.isLoading || !draft}>
+    {shared('books.save')}
+  </button>
 </Head>
 {#if work.problem?.code === 'precondition-failed'}
   <div class="note warn row" role="alert">
     <p>{t('setup.changed')}</p>
-    <button class="button push" type="button" onclick={load}>{t('setup.changed.load')}</button>
+    <button class="button push" type="button" onclick={reload}>{t('setup.changed.load')}</button>
   </div>
-{:else if work.problem}<Refusal problem={work.problem} retry={draft ? undefined : load} />{/if}
+{:else if work.problem}<Refusal problem={work.problem} />{/if}
+<Loaded of={saved} />
 {#if draft}
   {@const { currency, variants } = draft}
   <form class="cols" id="extra" novalidate bind:this={form} onsubmit={save}>
@@ -175,7 +183,7 @@
       bind:chosen={draft.events}
     />
   </form>
-{:else if !work.problem}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
+{/if}
 
 <style>
   .slip,

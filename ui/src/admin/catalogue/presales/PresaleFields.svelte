@@ -1,19 +1,17 @@
 <!-- The rows of a form for presales: who can buy early, and from when. -->
 <script lang="ts">
-  import { tick, untrack } from 'svelte';
-  import { Work } from '$lib/components/work.svelte';
+  import { tick } from 'svelte';
   import { PRESALES_MAX } from '$admin/kit/limits';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { type Group, readGroups } from './presale-groups';
+  import { readGroups } from './presale-groups';
   import { type Row } from './presale-form';
   import { t } from 'texts:admin-presales';
 
   let { rows = $bindable() }: { rows: Row[] } = $props();
-  const work = new Work();
-  let groups: Group[] | undefined = $state.raw();
+  const known = Query.of(() => readGroups(rows.map(({ who }) => who)));
+  const groups = $derived(known.value);
   let box: HTMLElement | undefined = $state();
-  const load = () => work.do(async () => (groups = await readGroups(untrack(() => rows.map(({ who }) => who)))));
-  void load();
 
   const isTaken = (who: string, row: Row) => rows.some((other) => other !== row && other.who === who);
   async function add(): Promise<void> {
@@ -24,7 +22,7 @@
 </script>
 
 <div class="stack" bind:this={box} data-presales>
-  {#if work.problem}<Refusal problem={work.problem} retry={load} />
+  {#if known.problem}<Refusal problem={known.problem} retry={known.reload} />
   {:else if groups}
     {#each rows as row, nth (row)}
       <div class="presale" role="group" aria-label={t('pre.nth', { n: nth + 1 })}>

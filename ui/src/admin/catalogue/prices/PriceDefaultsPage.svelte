@@ -1,9 +1,10 @@
 <!-- The setting for the VAT and fees that new events start with. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { Work } from '$lib/components/work.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import { toCome } from '$admin/shared/showtimes/programme';
+  import Loaded from '$admin/kit/Loaded.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { readDefaults, saveDefaults, withDefaults } from './defaults';
   import Extras from './Extras.svelte';
@@ -16,14 +17,13 @@
   let saved = $state('');
   const faults = $derived(sheet ? faultsOf(sheet) : []);
 
-  const load = () =>
-    work.do(async () => {
-      const [defaults, [next]] = await Promise.all([readDefaults(), toCome(1)]);
-      // The next performance tells the house's currency.
-      const tiers = next?.price_tiers.map((tier) => ({ ...tier, categories: [] })) ?? [];
-      sheet = { ...sheetOf(withDefaults({ price_tiers: tiers }, defaults), []), columns: [{ id: '', name: '' }] };
-    });
-  onMount(load);
+  async function read(): Promise<Sheet> {
+    const [defaults, [next]] = await Promise.all([readDefaults(), toCome(1)]);
+    // The next performance tells the house's currency.
+    const tiers = next?.price_tiers.map((tier) => ({ ...tier, categories: [] })) ?? [];
+    return { ...sheetOf(withDefaults({ price_tiers: tiers }, defaults), []), columns: [{ id: '', name: '' }] };
+  }
+  const stored = Query.of(read, { onvalue: (found) => (sheet = found) });
 
   const save = (entered: Sheet) =>
     work.do(async () => {
@@ -34,7 +34,8 @@
 </script>
 
 <Head title={t('prices.defaults')} />
-{#if work.problem}<Refusal problem={work.problem} retry={sheet ? undefined : load} />{/if}
+{#if work.problem}<Refusal problem={work.problem} />{/if}
+<Loaded of={stored} />
 {#if sheet}
   <p>{t('prices.defaults.hint')}</p>
   <Extras bind:sheet {faults} places={new Map()} fresh>

@@ -3,27 +3,23 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { cluster } from '$lib/api/clock';
   import Filled from '$lib/components/Filled.svelte';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { dateTime } from '$admin/kit/time/days';
-  import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
   import { type ChoiceDraft, choiceOf, newChoice } from './choice';
   import CustomerChoiceFields from './CustomerChoiceFields.svelte';
   import { t } from 'texts:admin-changes';
 
   let { showtime, ondone }: { showtime: Schemas['Showtime']; ondone: () => unknown } = $props();
-  const work = new Work();
   let draft: ChoiceDraft | undefined = $state();
   const isPostponed = $derived(showtime.state !== 'cancelled');
   const body = $derived(draft && choiceOf(draft, cluster.now()));
   const title = $derived(t(showtime.choice ? 'change.choice.edit' : 'change.choice.offer'));
 
-  async function save(): Promise<void> {
+  async function save(headers: Record<string, string>): Promise<void> {
     if (!body) return;
-    await given(
-      client.PUT('/api/v1/showtimes/{showtime}/choice', { params: { path: { showtime: showtime.id } }, body }),
-    );
+    const params = { path: { showtime: showtime.id } };
+    await given(client.PUT('/api/v1/showtimes/{showtime}/choice', { params, headers, body }));
     await ondone();
     draft = undefined;
   }
@@ -43,15 +39,14 @@
   </p>
 {/if}
 {#if draft}
-  <Confirm
+  <ActionDialog
     {title}
     does={t('change.choice.send')}
-    busy={work.busy}
     ready={!!body}
-    onyes={() => work.do(save)}
+    request={body}
+    run={save}
     onno={() => (draft = undefined)}
   >
     <CustomerChoiceFields bind:draft {isPostponed} />
-    {#if work.problem}<Refusal problem={work.problem} />{/if}
-  </Confirm>
+  </ActionDialog>
 {/if}

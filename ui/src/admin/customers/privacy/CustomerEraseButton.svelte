@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
   import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { type Customer, customerName } from '$admin/shared/customers/customer';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization } from '$admin/shared/session/session.svelte';
@@ -14,25 +14,23 @@
   const work = new Work();
   let found: Schemas['Erasure'] | undefined = $state.raw();
 
-  const erase = (preview: boolean) =>
-    work.do(async () => {
-      const request = {
-        params: { path: { organization: organization() ?? '' } },
-        body: { customer: customer.id, preview },
-      };
-      found = await given(client.POST('/api/v1/organizations/{organization}/erasures', request));
-      if (found.erased) onerased();
-    });
+  async function erase(preview: boolean, headers?: Record<string, string>): Promise<void> {
+    const params = { path: { organization: organization() ?? '' } };
+    const body = { customer: customer.id, preview };
+    found = await given(client.POST('/api/v1/organizations/{organization}/erasures', { params, headers, body }));
+    if (found.erased) onerased();
+  }
 </script>
 
-<button class="button stop" type="button" disabled={work.busy} onclick={() => erase(true)}>{label}</button>
+<button class="button stop" type="button" disabled={work.busy} onclick={() => work.do(() => erase(true))}>
+  {label}
+</button>
 {#if found}
-  <Confirm
+  <ActionDialog
     title={t('privacy.sure', { email: customerName(customer) })}
     does={t('privacy.do')}
     grave
-    busy={work.busy}
-    onyes={() => erase(false)}
+    run={(headers) => erase(false, headers)}
     onno={() => (found = undefined)}
   >
     <OpenBalanceWarning {found} />
@@ -40,6 +38,5 @@
     <ErasureScopeNotice {found} />
     {#if found.tickets_to_come}<p>{t('privacy.coming', { n: found.tickets_to_come })}</p>{/if}
     <p>{t('privacy.sure.more')}</p>
-    {#if work.problem}<Refusal problem={work.problem} />{/if}
-  </Confirm>
+  </ActionDialog>
 {:else if work.problem}<Refusal problem={work.problem} />{/if}

@@ -2,31 +2,27 @@
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
   import { CHANNELS } from '$domain/marketing/channels';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { dateTime } from '$admin/kit/time/days';
-  import Refusal from '$admin/kit/Refusal.svelte';
   import { pathOf, type Profile } from '$admin/shared/customers/customer';
   import MarketingRefusalNotice from './MarketingRefusalNotice.svelte';
   import { t } from 'texts:admin-customers';
 
   let { customer, onchange }: { customer: Profile; onchange: () => Promise<void> } = $props();
-  const work = new Work();
   let asked: Schemas['MarketingChannel'] | undefined = $state();
   let granted: boolean | undefined = $state();
   let wording = $state('');
 
   function ask(channel: Schemas['MarketingChannel']): void {
-    [asked, granted, wording, work.problem] = [channel, undefined, t(`cus.ask.${channel}`), undefined];
+    [asked, granted, wording] = [channel, undefined, t(`cus.ask.${channel}`)];
   }
-  const save = () =>
-    work.do(async () => {
-      if (!asked || granted === undefined) return;
-      const body = { channel: asked, granted, wording };
-      await given(client.POST('/api/v1/customers/{customer}/consents', { ...pathOf(customer.id), body }));
-      await onchange();
-      asked = undefined;
-    });
+  async function save(headers: Record<string, string>): Promise<void> {
+    if (!asked || granted === undefined) return;
+    const body = { channel: asked, granted, wording };
+    await given(client.POST('/api/v1/customers/{customer}/consents', { ...pathOf(customer.id), headers, body }));
+    await onchange();
+    asked = undefined;
+  }
 </script>
 
 <section class="slip">
@@ -56,11 +52,11 @@
   {/each}
 </section>
 {#if asked}
-  <Confirm
+  <ActionDialog
     title="{t('cus.consent')}: {t(`cus.channel.${asked}`)}"
     does={t('save')}
-    busy={work.busy}
-    onyes={save}
+    request={[granted, wording]}
+    run={save}
     onno={() => (asked = undefined)}
   >
     <label class="field">
@@ -75,6 +71,5 @@
       </label>
     {/each}
     <MarketingRefusalNotice consent={customer.consents.find(({ channel }) => channel === asked)} />
-    {#if work.problem}<Refusal problem={work.problem} />{/if}
-  </Confirm>
+  </ActionDialog>
 {/if}

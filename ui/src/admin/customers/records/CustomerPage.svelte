@@ -1,12 +1,12 @@
 <!-- Everything that staff need while a customer is on the phone. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
-  import { client, given, type Schemas } from '$lib/api/client';
-  import { Work } from '$lib/components/work.svelte';
+  import { client, given } from '$lib/api/client';
   import { rename } from '$lib/navigation/router.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import ReplaceLinkButton from '$admin/shared/customers/ReplaceLinkButton.svelte';
-  import { readSchemes, type Scheme } from '$admin/shared/subscriptions/read-memberships';
+  import { readSchemes } from '$admin/shared/subscriptions/read-memberships';
+  import Loaded from '$admin/kit/Loaded.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import CustomerSeatRightList from '$admin/subscriptions/renewal/CustomerSeatRightList.svelte';
   import { may } from '$admin/shared/session/session.svelte';
@@ -36,47 +36,44 @@
 
   let { id }: { id: string } = $props();
   const DUPLICATES_SHOWN = 2;
-  const work = new Work();
   const back = { href: '/admin/customers', name: t('nav.customers') };
-  let customer: Profile | undefined = $state.raw();
-  let etag: string | undefined = $state();
-  let pairs: Schemas['Duplicate'][] = $state.raw([]);
-  let schemes: Scheme[] = $state.raw([]);
+  /** A merged record leads to the customer that it is part of. */
+  let mergedInto: string | undefined;
   let other: Customer | undefined = $state.raw();
   let asks: 'edit' | 'merge' | undefined = $state();
-  let isLinking = $state(false);
   let isErased = $state(false);
   let bookings: Bookings | undefined = $state.raw();
 
-  const load = () =>
-    work.do(async () => {
-      const wanted = customer?.id ?? id;
-      bookings = undefined;
-      const request = client.GET('/api/v1/customers/{customer}', pathOf(wanted));
-      // Everything appears at once, so that no notice moves a button from under the pointer.
-      const [found, { response }, duplicates, list, allSchemes] = await Promise.all([
-        given(request),
-        request,
-        client.GET('/api/v1/customer-duplicates', { params: { query: { customer: wanted } } }),
-        client.GET('/api/v1/customers', { params: { query: { limit: 1 } } }),
-        readSchemes().catch(() => []),
-      ]);
-      [customer, etag] = [found, response.headers.get('etag')?.replace(/^W\//, '')];
-      [pairs, isLinking] = [duplicates.data?.pairs ?? [], !!list.data?.linking];
-      schemes = allSchemes;
-      // A merged record leads to the customer that it is part of.
-      if (found.id !== wanted && location.pathname.endsWith(wanted)) rename(`/admin/customer/${found.id}`);
-    });
-  onMount(load);
+  const page = Query.of(async () => {
+    const wanted = mergedInto ?? id;
+    bookings = undefined;
+    const request = client.GET('/api/v1/customers/{customer}', pathOf(wanted));
+    // Everything appears at once, so that no notice moves a button from under the pointer.
+    const [customer, { response }, duplicates, list, schemes] = await Promise.all([
+      given(request),
+      request,
+      client.GET('/api/v1/customer-duplicates', { params: { query: { customer: wanted } } }),
+      client.GET('/api/v1/customers', { params: { query: { limit: 1 } } }),
+      readSchemes().catch(() => []),
+    ]);
+    if (customer.id !== wanted) {
+      mergedInto = customer.id;
+      if (location.pathname.endsWith(wanted)) rename(`/admin/customer/${customer.id}`);
+    }
+    const etag = response.headers.get('etag')?.replace(/^W\//, '');
+    return { customer, etag, schemes, pairs: duplicates.data?.pairs ?? [], isLinking: !!list.data?.linking };
+  });
+  const load = page.reload;
   const close = () => (asks = other = undefined);
   const changed = () => load().then(close);
   const saved = (_: Profile, outcome: Bookings) => changed().then(() => (bookings = outcome));
 </script>
 
-{#if isErased || work.problem?.status === 404}
+{#if isErased || page.problem?.status === 404}
   <Head title={t('cus.customer')} {back} />
   <p class="note" role="status">{t(isErased ? 'cus.erased' : 'cus.unknown')}</p>
-{:else if customer}
+{:else if page.value}
+  {@const { customer, etag, schemes, pairs, isLinking } = page.value}
   {@const { totals, memberships, tags, emails, phone, postal_address, notes } = customer}
   {@const facts = [numberText(customer), t('cus.visits.n', { n: totals.visits })]}
   <Head title={customerName(customer)} {back}>
@@ -91,7 +88,7 @@
     <button class="button" type="button" onclick={() => (asks = 'merge')}>{t('cus.merge')}</button>
     <a class="button main" href="/admin/desk?customer={customer.id}">{t('cus.sell')}</a>
   </Head>
-  {#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
+  {#if page.problem}<Refusal problem={page.problem} retry={load} />{/if}
   <div role="status" class:vh={!bookings?.count}>
     {#if bookings?.count}
       <p class="note" class:warn={!bookings.areUpdated}>
@@ -162,10 +159,10 @@
       onno={close}
     />
   {/if}
-{:else if work.problem}
-  <Head title={t('cus.customer')} {back} />
-  <Refusal problem={work.problem} retry={load} />
-{:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
+{:else}
+  {#if page.problem}<Head title={t('cus.customer')} {back} />{/if}
+  <Loaded of={page} />
+{/if}
 
 <style>
   .record {

@@ -1,9 +1,9 @@
 <!-- Links to the duplicates and to the built-in and saved segments. Managers save and delete segments here. -->
 <script lang="ts">
-  import { client, given, type Schemas } from '$lib/api/client';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import { client, given } from '$lib/api/client';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { readSchemes } from '$admin/shared/subscriptions/read-memberships';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
   import { LAPSING_DAYS, listAddress, queryOf, SEGMENTS } from '$admin/shared/customers/filters';
@@ -11,28 +11,24 @@
   import { t } from 'texts:admin-customers';
 
   let { query }: { query: string } = $props();
-  const work = new Work();
-  let saved: [string, string | null][] = $state.raw([]);
-  let duplicates: Schemas['Duplicates'] | undefined = $state.raw();
+  const settings = Query.of(readSettings);
+  const suspected = Query.of(() => given(client.GET('/api/v1/customer-duplicates')));
+  const saved = $derived(Object.entries(settings.value?.segments ?? {}));
+  const duplicates = $derived(suspected.value);
+  const problem = $derived(settings.problem ?? suspected.problem);
   let asks: 'save' | 'delete' | undefined = $state();
   let name = $state('');
   const current = $derived(saved.find(([, filter]) => queryOf(filter ?? '') === query)?.[0]);
 
-  void work.do(async () => {
-    saved = Object.entries((await readSettings()).segments);
-    duplicates = await given(client.GET('/api/v1/customer-duplicates'));
-  });
-  const set = (segment: string, filter: string | null) =>
-    work.do(async () => {
-      saved = Object.entries((await changeSettings({ segments: { [segment]: filter } })).segments);
-      [asks, name] = [undefined, ''];
-    });
+  async function set(segment: string, filter: string | null): Promise<void> {
+    settings.set(await changeSettings({ segments: { [segment]: filter } }));
+    [asks, name] = [undefined, ''];
+  }
 </script>
 
 {#snippet link(label: string, filter: string)}
   <a href={listAddress(filter)} aria-current={queryOf(filter) === query ? 'true' : undefined}>{label}</a>
 {/snippet}
-{#snippet refusal()}{#if work.problem}<Refusal problem={work.problem} />{/if}{/snippet}
 
 <nav aria-label={t('cus.segments')}>
   {#each SEGMENTS as [key, filter] (key)}{@render link(t(`cus.segment.${key}`), filter)}{/each}
@@ -54,33 +50,29 @@
       {t(current ? 'cus.segments.delete' : 'cus.segments.save')}
     </button>
   {/if}
-  {#if !asks}{@render refusal()}{/if}
+  {#if problem}<Refusal {problem} />{/if}
 </nav>
 {#if asks === 'save'}
-  <Confirm
+  <ActionDialog
     title={t('cus.segments.save')}
     does={t('save')}
-    busy={work.busy}
-    onyes={() => set(name.trim(), query)}
+    run={() => set(name.trim(), query)}
     onno={() => (asks = undefined)}
   >
     <label class="field"><span>{t('form.name')}</span><input required maxlength="64" bind:value={name} /></label>
     <p class="dim">
       {t(saved.some(([label]) => label === name.trim()) ? 'cus.segments.replace' : 'cus.segments.more')}
     </p>
-    {@render refusal()}
-  </Confirm>
+  </ActionDialog>
 {:else if asks && current}
-  <Confirm
+  <ActionDialog
     title={current}
     does={t('cus.segments.delete')}
-    busy={work.busy}
-    onyes={() => set(current, null)}
+    run={() => set(current, null)}
     onno={() => (asks = undefined)}
   >
     <p>{t('cus.segments.delete.more')}</p>
-    {@render refusal()}
-  </Confirm>
+  </ActionDialog>
 {/if}
 
 <style>

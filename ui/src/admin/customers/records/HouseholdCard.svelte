@@ -1,8 +1,7 @@
 <!-- The people with whom a customer may share addresses. -->
 <script lang="ts">
   import { client, given } from '$lib/api/client';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import CustomerChooseDialog from '$admin/shared/customers/CustomerChooseDialog.svelte';
@@ -11,7 +10,6 @@
   import { t } from 'texts:admin-customers';
 
   let { customer, onchange }: { customer: Profile; onchange: () => Promise<void> } = $props();
-  const work = new Work();
   const members = $derived(customer.household_members ?? []);
   let asks: 'add' | 'join' | 'leave' | undefined = $state();
   const sharers = new Query(
@@ -20,9 +18,7 @@
   );
   const sharesEmail = $derived(!!sharers.current?.some(({ id }) => id !== customer.id));
 
-  function close(): void {
-    asks = work.problem = undefined;
-  }
+  const close = () => (asks = undefined);
   const changed = () => onchange().then(close);
   async function moveTo(household: string | null): Promise<void> {
     const body = { household } as Details;
@@ -30,6 +26,8 @@
     await changed();
   }
 </script>
+
+{#snippet shared()}<p class="note warn" role="alert">{t('cus.household.leave.shared')}</p>{/snippet}
 
 <section class="slip" data-household>
   <h2>{t('cus.household')}</h2>
@@ -59,19 +57,20 @@
     onno={close}
   />
 {:else if asks === 'leave'}
-  <Confirm
+  <ActionDialog
     title={t('cus.household.leave.title', { name: customerName(customer) })}
     does={t('cus.household.leave')}
     ready={!sharesEmail}
-    busy={work.busy}
-    onyes={() => work.do(() => moveTo(null))}
+    run={() => moveTo(null)}
     onno={close}
   >
     <p>{t('cus.household.leave.more')}</p>
-    {#if sharesEmail || work.problem?.reason === 'email-of-other-customer'}
-      <p class="note warn" role="alert">{t('cus.household.leave.shared')}</p>
-    {:else if work.problem}<Refusal problem={work.problem} />{/if}
-  </Confirm>
+    {#if sharesEmail}{@render shared()}{/if}
+    {#snippet refusal(problem)}
+      {#if problem.reason !== 'email-of-other-customer'}<Refusal {problem} />
+      {:else if !sharesEmail}{@render shared()}{/if}
+    {/snippet}
+  </ActionDialog>
 {/if}
 
 <style>

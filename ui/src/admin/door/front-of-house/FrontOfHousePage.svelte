@@ -7,6 +7,7 @@
   import Filled from '$lib/components/Filled.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import { whenOf } from '$admin/catalogue/blocks/showtime-scope';
+  import Loaded from '$admin/kit/Loaded.svelte';
   import { Query } from '$admin/kit/query.svelte';
   import { shown as readShown, type Shown } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
@@ -93,10 +94,10 @@
     {/if}
     {@render lists(search.trim())}
   </div>
-{:else if problem}
-  <Head title={t('front_of_house')} />
-  <Refusal {problem} retry={load} />
-{:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
+{:else}
+  {#if problem}<Head title={t('front_of_house')} />{/if}
+  <Loaded of={evening} />
+{/if}
 
 <style>
   .lists {

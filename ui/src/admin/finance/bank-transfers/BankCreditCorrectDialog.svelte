@@ -1,14 +1,11 @@
 <!-- Reverses a credit or undoes a decision about it. It shows what will change before anything is sent. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { Once } from '$lib/api/idempotency';
   import { money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
-  import { Work } from '$lib/components/work.svelte';
   import { calendarDay } from '$admin/kit/money/format';
-  import Confirm from '$admin/kit/Confirm.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { signedAmount } from './credit-lists';
   import { t } from 'texts:admin-bank+admin-corrections';
 
@@ -22,30 +19,23 @@
     onno: () => void;
   };
   let { credit, correction, isTakenBack, ondone, onrefused, onno }: Props = $props();
-  const [work, once] = [new Work(), new Once()];
   const { action, amount, effects } = $derived(correction);
   const wording = $derived(credit.payout ? 'payout' : action);
   let reason = $state('');
 
-  async function submit(): Promise<void> {
+  async function submit(headers: Record<string, string>): Promise<void> {
     const [params, body] = [{ path: { credit: credit.id } }, { action, reason: reason.trim() }];
-    await work.do(async () => {
-      ondone(
-        await once.send((headers) =>
-          given(client.POST('/api/v1/bank-credits/{credit}/corrections', { params, headers, body })),
-        ),
-      );
-    });
-    if (work.problem) onrefused();
+    ondone(await given(client.POST('/api/v1/bank-credits/{credit}/corrections', { params, headers, body })));
   }
 </script>
 
-<Confirm
+<ActionDialog
   title={t(`bank.correct.${wording}.title`)}
   does={t(`bank.correct.${wording}.do`)}
-  busy={work.busy}
   ready={!!reason.trim()}
-  onyes={submit}
+  request={reason.trim()}
+  run={submit}
+  {onrefused}
   {onno}
 >
   <p class="dim">
@@ -78,8 +68,7 @@
     {/if}
   {/if}
   <p class="small dim">{amount.amount ? t('correct.kept') : t('bank.correct.logged')}</p>
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>
 
 <style>
   p,

@@ -1,14 +1,11 @@
 <!-- Asks whether a credit is the same transfer as an earlier record, and shows both side by side. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { Once } from '$lib/api/idempotency';
   import { money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
-  import { Work } from '$lib/components/work.svelte';
   import { calendarDay } from '$admin/kit/money/format';
-  import Confirm from '$admin/kit/Confirm.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { t } from 'texts:admin-bank';
 
   type Credit = Schemas['BankCredit'];
@@ -22,7 +19,6 @@
     onno: () => void;
   };
   let { credit, question, ondone, onrefused, onno }: Props = $props();
-  const [work, once] = [new Work(), new Once()];
   let answer: Answer | undefined = $state();
   const answers = $derived(question.answers.filter((one) => one !== 'amount_is_right'));
   const isMistyped = $derived(question.by_hand && !credit.by_hand && question.amount.amount !== credit.amount.amount);
@@ -38,17 +34,10 @@
       ['bank.question.orders', record.orders.map(({ id, buyer }) => buyer || id).join(', ')],
     ] as const;
 
-  async function submit(): Promise<void> {
+  async function submit(headers: Record<string, string>): Promise<void> {
     if (!answer) return;
     const [params, body] = [{ path: { credit: credit.id } }, { answer }];
-    await work.do(async () => {
-      ondone(
-        await once.send((headers) =>
-          given(client.POST('/api/v1/bank-credits/{credit}/answer', { params, headers, body })),
-        ),
-      );
-    });
-    if (work.problem) onrefused();
+    ondone(await given(client.POST('/api/v1/bank-credits/{credit}/answer', { params, headers, body })));
   }
 </script>
 
@@ -66,12 +55,13 @@
   </section>
 {/snippet}
 
-<Confirm
+<ActionDialog
   title={t(isBatchSum ? 'bank.question.batch' : 'bank.question')}
   does={t('bank.question.do')}
-  busy={work.busy}
   ready={!!answer}
-  onyes={submit}
+  request={answer}
+  run={submit}
+  {onrefused}
   {onno}
 >
   <div class="records">
@@ -96,8 +86,7 @@
       </label>
     {/each}
   </div>
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>
 
 <style>
   .records {

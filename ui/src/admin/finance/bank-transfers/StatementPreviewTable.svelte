@@ -5,6 +5,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { calendarDay } from '$admin/kit/money/format';
+  import DataTable from '$admin/kit/DataTable.svelte';
   import BankCreditDoubtText from './BankCreditDoubtText.svelte';
   import { signedAmount, totals } from './credit-lists';
   import BankCreditMatchReason from './BankCreditMatchReason.svelte';
@@ -18,43 +19,39 @@
   const shown = $derived(showsAll ? lines : lines.slice(0, SHOWN_AT_FIRST));
 </script>
 
-<div class="card table-scroll" tabindex="-1">
-  <table class="list-table cards">
-    <thead>
-      <tr>
-        <th scope="col">{t('bank.preview.line')}</th>
-        <th scope="col">{t('bank.booked')}</th>
-        <th scope="col" class="n">{t('bank.amount')}</th>
-        <th scope="col">{t('bank.payer')}</th>
-        <th scope="col">{t('bank.preview.outcome')}</th>
+<div class="card">
+  <DataTable
+    columns={[
+      t('bank.preview.line'),
+      t('bank.booked'),
+      { name: t('bank.amount'), class: 'n' },
+      t('bank.payer'),
+      t('bank.preview.outcome'),
+    ]}
+    rows={shown}
+  >
+    {#snippet row(line)}
+      {@const doubt = line.outcome === 'unmatched' || line.outcome === 'uncertain' ? line.doubt : undefined}
+      <tr data-outcome={line.outcome}>
+        <td class="dim nowrap" data-name={t('bank.preview.line')}>{line.line}</td>
+        <td class="nowrap"><Exact text={calendarDay(line.booked)} /></td>
+        <td class="n strong"><Exact text={money(signedAmount(line))} /></td>
+        <th scope="row" class="whole">
+          <Exact text={line.payer} /><span class="small dim text"><Exact text={line.text} /></span>
+        </th>
+        <td class="whole">
+          <span class="tag {TONES[line.outcome] ?? ''}">
+            {t(doubt ? `bank.doubt.${doubt}` : `bank.will.${line.outcome}`)}
+          </span>
+          {line.orders
+            .map(({ booking_reference: reference, buyer }) => (buyer ? t('bank.order.of', { name: buyer }) : reference))
+            .join(', ')}
+          {#if doubt}<span class="small dim text"><BankCreditDoubtText {line} /></span>{/if}
+          {#each line.suggestions ?? [] as suggestion (suggestion.order)}<BankCreditMatchReason {suggestion} />{/each}
+        </td>
       </tr>
-    </thead>
-    <tbody>
-      {#each shown as line, n (n)}
-        {@const doubt = line.outcome === 'unmatched' || line.outcome === 'uncertain' ? line.doubt : undefined}
-        <tr data-outcome={line.outcome}>
-          <td class="dim nowrap" data-name={t('bank.preview.line')}>{line.line}</td>
-          <td class="nowrap"><Exact text={calendarDay(line.booked)} /></td>
-          <td class="n strong"><Exact text={money(signedAmount(line))} /></td>
-          <th scope="row" class="whole">
-            <Exact text={line.payer} /><span class="small dim text"><Exact text={line.text} /></span>
-          </th>
-          <td class="whole">
-            <span class="tag {TONES[line.outcome] ?? ''}">
-              {t(doubt ? `bank.doubt.${doubt}` : `bank.will.${line.outcome}`)}
-            </span>
-            {line.orders
-              .map(({ booking_reference: reference, buyer }) =>
-                buyer ? t('bank.order.of', { name: buyer }) : reference,
-              )
-              .join(', ')}
-            {#if doubt}<span class="small dim text"><BankCreditDoubtText {line} /></span>{/if}
-            {#each line.suggestions ?? [] as suggestion (suggestion.order)}<BankCreditMatchReason {suggestion} />{/each}
-          </td>
-        </tr>
-      {/each}
-    </tbody>
-  </table>
+    {/snippet}
+  </DataTable>
   <footer class="row">
     {#if lines.length === total}<strong>
         <Filled text={t('bank.preview.total')} amount={totals(lines)} />

@@ -1,12 +1,13 @@
 <!-- The accounting settings: the time zone of months, VAT on gift vouchers, and the numbers for DATEV. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
   import { date } from '$lib/i18n/format';
   import { sayIf } from '$lib/i18n/words.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { shared } from '$admin/kit/money/words';
   import Head from '$admin/shared/navigation/Head.svelte';
+  import Loaded from '$admin/kit/Loaded.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { rereadZone } from '$admin/shared/session/session.svelte';
   import { t } from 'texts:admin-month';
@@ -29,8 +30,7 @@
     [settings, accounts] = [found, { ...found.datev.accounts }];
     [isTaxedWhenSold, percent] = [rate !== null, rate === null ? null : rate / 100];
   }
-  const load = () => work.do(async () => show(await given(client.GET('/api/v1/accounting-settings'))));
-  onMount(load);
+  const stored = Query.of(() => given(client.GET('/api/v1/accounting-settings')), { onvalue: show });
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
@@ -53,7 +53,8 @@
 </script>
 
 <Head title={t('month.settings')} back={{ href: '/admin/month', name: t('month') }} />
-{#if work.problem}<Refusal problem={work.problem} retry={settings ? undefined : load} />{/if}
+{#if work.problem}<Refusal problem={work.problem} />{/if}
+<Loaded of={stored} />
 {#if settings}
   <form class="stack" onsubmit={submit} oninput={() => (isSaved = false)}>
     <section class="card" aria-labelledby="month-general">
@@ -125,8 +126,6 @@
       <span class="dim" role="status">{isSaved ? t('month.saved') : ''}</span>
     </p>
   </form>
-{:else if !work.problem}
-  <div class="skeleton" aria-hidden="true"><div></div></div>
 {/if}
 
 <style>

@@ -1,6 +1,5 @@
 <!-- One month: its figures in each currency, the checks before closing it, and its download. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { client, given } from '$lib/api/client';
   import { language } from '$lib/i18n/words.svelte';
   import { save } from '$lib/components/download';
@@ -9,13 +8,15 @@
   import { dateTime } from '$admin/kit/time/days';
   import Head from '$admin/shared/navigation/Head.svelte';
   import WaitingNotice from '$admin/kit/WaitingNotice.svelte';
+  import Loaded from '$admin/kit/Loaded.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { credentials } from '$admin/shared/session/session.svelte';
   import MonthBalanceTable from './MonthBalanceTable.svelte';
   import MonthCheckList from './MonthCheckList.svelte';
   import MonthCloseDialog from './MonthCloseDialog.svelte';
   import MonthKeyFigures from './MonthKeyFigures.svelte';
-  import { addMonths, type Month } from './months';
+  import { addMonths } from './months';
   import { monthName } from './month-names';
   import ProviderBalanceCard from './ProviderBalanceCard.svelte';
   import MonthSalesTables from './MonthSalesTables.svelte';
@@ -24,21 +25,19 @@
 
   let { name, onempty }: { name: string; onempty: () => void } = $props();
   const work = new Work();
-  let month: Month | undefined = $state.raw();
   let isClosing = $state(false);
-  let hasDatevNumbers = $state(true);
+  const figures = Query.of(async () => {
+    const [month, { datev }] = await Promise.all([
+      given(client.GET('/api/v1/months/{month}', { params: { path: { month: name } } })),
+      given(client.GET('/api/v1/accounting-settings')),
+    ]);
+    if (!month.sections.length) onempty();
+    return { month, hasDatevNumbers: !!datev.adviser && !!datev.client };
+  });
+  const month = $derived(figures.value?.month);
+  const hasDatevNumbers = $derived(figures.value?.hasDatevNumbers);
+  const isBusy = $derived(work.busy || figures.isLoading);
   const isReady = $derived(month?.checks.every((check) => check.status !== 'failed'));
-
-  const load = () =>
-    work.do(async () => {
-      const [found, { datev }] = await Promise.all([
-        given(client.GET('/api/v1/months/{month}', { params: { path: { month: name } } })),
-        given(client.GET('/api/v1/accounting-settings')),
-      ]);
-      [month, hasDatevNumbers] = [found, !!datev.adviser && !!datev.client];
-      if (!found.sections.length) onempty();
-    });
-  onMount(load);
 
   const download = () =>
     work.do(() => {
@@ -49,7 +48,7 @@
   function finishClosing(): void {
     if (!isClosing) return;
     isClosing = false;
-    void load();
+    void figures.reload();
   }
 </script>
 
@@ -68,21 +67,23 @@
       class="button"
       class:main={month.closed_at}
       type="button"
-      disabled={work.busy}
+      disabled={isBusy}
       aria-describedby={hasDatevNumbers ? undefined : 'month-no-datev'}
       onclick={download}
     >
       {t(month.closed_at ? 'month.download' : 'month.download.draft')}
     </button>
     {#if !month.closed_at}
-      <button class="button main" type="button" disabled={work.busy || !isReady} onclick={() => (isClosing = true)}>
+      <button class="button main" type="button" disabled={isBusy || !isReady} onclick={() => (isClosing = true)}>
         {t('month.close')}
       </button>
     {/if}
   {/if}
 </Head>
 <ArchiveGapNotice />
-{#if work.problem}<Refusal problem={work.problem} retry={month ? undefined : load} />{/if}
+{#if work.problem}<Refusal problem={work.problem} />{/if}
+{#if !month && !figures.problem}<WaitingNotice text={t('figures.waiting')} />{/if}
+<Loaded of={figures} />
 {#if month}
   <div class="stack">
     {#if !hasDatevNumbers}
@@ -119,12 +120,6 @@
     </p>
   </div>
   {#if isClosing}<MonthCloseDialog {month} ondone={finishClosing} />{/if}
-{:else if !work.problem}
-  <WaitingNotice text={t('figures.waiting')} />
-  <div class="skeleton" aria-hidden="true">
-    <div></div>
-    <div></div>
-  </div>
 {/if}
 
 <style>

@@ -3,6 +3,7 @@
   import Agrees from '$admin/finance/books/Agrees.svelte';
   import { amountIn } from '$admin/kit/money/format';
   import Sums from '$admin/finance/books/Sums.svelte';
+  import DataTable from '$admin/kit/DataTable.svelte';
   import { lastDay, type Month, type Section } from './months';
   import { dayName } from './month-names';
   import { t } from 'texts:admin-month';
@@ -41,30 +42,25 @@
       />
     </div>
     {#if provider.payouts.length}
-      <table class="list-table">
-        <thead>
+      <DataTable
+        class=""
+        columns={[t('month.payout'), { name: t('month.amount'), class: 'n' }, t('month.statement')]}
+        rows={provider.payouts}
+      >
+        {#snippet row(payout)}
           <tr>
-            <th scope="col">{t('month.payout')}</th>
-            <th scope="col" class="n">{t('month.amount')}</th>
-            <th scope="col">{t('month.statement')}</th>
+            <th scope="row" title={payout.reference}>{dayName(payout.at, month.time_zone)}</th>
+            <td class="n" translate="no">{amountIn(section.currency)(payout.amount)}</td>
+            <td>
+              {#if payout.received_at}
+                <span class="tag ok">{t('month.payout.received', { day: dayName(payout.received_at) })}</span>
+              {:else}
+                <span class="tag warn">{t('month.payout.missing')}</span>
+              {/if}
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {#each provider.payouts as payout, nth (nth)}
-            <tr>
-              <th scope="row" title={payout.reference}>{dayName(payout.at, month.time_zone)}</th>
-              <td class="n" translate="no">{amountIn(section.currency)(payout.amount)}</td>
-              <td>
-                {#if payout.received_at}
-                  <span class="tag ok">{t('month.payout.received', { day: dayName(payout.received_at) })}</span>
-                {:else}
-                  <span class="tag warn">{t('month.payout.missing')}</span>
-                {/if}
-              </td>
-            </tr>
-          {/each}
-        </tbody>
-      </table>
+        {/snippet}
+      </DataTable>
     {/if}
   </section>
 {/if}

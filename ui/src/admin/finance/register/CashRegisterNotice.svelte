@@ -1,26 +1,25 @@
 <!-- Proposes another cash register to organisations in Germany and Austria. Staff can hide that on their device. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { client, given } from '$lib/api/client';
   import { store, stored } from '$lib/api/storage';
   import { may, organization } from '$admin/shared/session/session.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import { t } from 'texts:admin-register';
 
   const key = `usher.register-note.${organization() ?? ''}`;
-  let isShown = $state(false);
+  let isHidden = $state(!may('manage') || stored(key, false));
+  const settings = new Query(
+    () => !isHidden || undefined,
+    () => given(client.GET('/api/v1/desk-settings')),
+  );
 
-  onMount(async () => {
-    if (!may('manage') || stored(key, false)) return;
-    const settings = await given(client.GET('/api/v1/desk-settings')).catch(() => undefined);
-    isShown = !!settings?.other_register_proposed && !settings.other_register;
-  });
   function hide(): void {
     store(key, true);
-    isShown = false;
+    isHidden = true;
   }
 </script>
 
-{#if isShown}
+{#if settings.current?.other_register_proposed && !settings.current.other_register}
   <div class="note warn" data-register-note>
     <div>
       <p>{t('register.proposed')}</p>

@@ -2,9 +2,9 @@
 <script lang="ts">
   import { client, given } from '$lib/api/client';
   import { every } from '$lib/api/every';
-  import { problemOf } from '$lib/api/problem';
   import Head from '$admin/shared/navigation/Head.svelte';
   import { Paged } from '$admin/kit/paged.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import History from './History.svelte';
   import Others from './Others.svelte';
@@ -13,14 +13,15 @@
   let { id: _ }: { id: string } = $props();
   const read = (state: 'open' | 'closed') => (query: { limit: number }) =>
     given(client.GET('/api/v1/tills', { params: { query: { ...query, state } } }));
-  const open = every(read('open'));
+  const open = Query.of(() => every(read('open')));
   const closed = new Paged(read('closed'));
   void closed.load();
 </script>
 
 <Head title={t('nav.closings')} />
 <div class="stack">
-  {#await open then tills}<Others {tills} />{:catch error}<Refusal problem={problemOf(error)} />{/await}
+  {#if open.problem}<Refusal problem={open.problem} retry={open.reload} />
+  {:else if open.value}<Others tills={open.value} />{/if}
   <History {closed} />
   {#if closed.items?.length === 0}<div class="card empty"><p>{t('till.closings.none')}</p></div>{/if}
 </div>

@@ -9,6 +9,7 @@
   import TillFloatCorrectDialog from './TillFloatCorrectDialog.svelte';
   import { dateTime } from '$admin/kit/time/days';
   import { Paged } from '$admin/kit/paged.svelte';
+  import DataTable from '$admin/kit/DataTable.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import type { Till } from './till';
   import { may } from '$admin/shared/session/session.svelte';
@@ -39,53 +40,45 @@
   <header><h2 id="till-postings">{t('till.postings')}</h2></header>
   {#if list.problem}<div class="in"><Refusal problem={list.problem} retry={() => list.load()} /></div>{/if}
   {#if list.items?.length}
-    <div class="table-scroll" tabindex="-1">
-      <table class="list-table cards" data-postings>
-        <thead>
-          <tr>
-            <th scope="col">{t('till.postings.what')}</th>
-            <th scope="col">{t('till.postings.time')}</th>
-            <th scope="col">{t('till.postings.method')}</th>
-            <th scope="col" class="n">{t('till.postings.cash')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {#each list.items as posting (posting.id)}
-            {@const href = posting.order
-              ? `/admin/order/${posting.order}`
-              : posting.gift && `/admin/gifts/${posting.gift}`}
-            {@const tickets = posting.tickets > 0 && t('till.postings.tickets', { n: posting.tickets })}
-            {@const cash = posting.tenders.reduce(
-              (sum, tender) => sum + (tender.method === 'cash' ? tender.amount : 0),
-              0,
-            )}
-            <tr>
-              <th scope="row">
-                {#if href}<a {href}>{posting.label}</a>{:else}{posting.label}{/if}
-                {#if posting.reversal}<span class="tag warn">{t('till.postings.reversal')}</span>{/if}
-                {#if posting.reversed}<span class="tag">{t('till.postings.reversed')}</span>{/if}
-                {#if may('sell') && posting.correctable_float}
-                  <button class="button quiet" type="button" onclick={() => (floatToCorrect = posting.id)}>
-                    {t('correct')}
-                  </button>
-                {/if}
-                <div class="dim small">{[tickets, posting.buyer, posting.reason].filter(Boolean).join(' · ')}</div>
-              </th>
-              <td>{dateTime(posting.at)}</td>
-              <td class="whole">
-                {#each posting.tenders as tender, n (n)}
-                  <div>
-                    {methodName(tender.method)}
-                    <Exact text={amount(tender.amount)} /> <span class="dim small">{tender.reference}</span>
-                  </div>
-                {/each}
-              </td>
-              <td class="n" data-name={t('till.postings.cash')}><Exact text={amount(cash)} /></td>
-            </tr>
-          {/each}
-        </tbody>
-      </table>
-    </div>
+    <DataTable
+      columns={[
+        t('till.postings.what'),
+        t('till.postings.time'),
+        t('till.postings.method'),
+        { name: t('till.postings.cash'), class: 'n' },
+      ]}
+      rows={list.items}
+      data-postings
+    >
+      {#snippet row(posting)}
+        {@const href = posting.order ? `/admin/order/${posting.order}` : posting.gift && `/admin/gifts/${posting.gift}`}
+        {@const tickets = posting.tickets > 0 && t('till.postings.tickets', { n: posting.tickets })}
+        {@const cash = posting.tenders.reduce((sum, tender) => sum + (tender.method === 'cash' ? tender.amount : 0), 0)}
+        <tr>
+          <th scope="row">
+            {#if href}<a {href}>{posting.label}</a>{:else}{posting.label}{/if}
+            {#if posting.reversal}<span class="tag warn">{t('till.postings.reversal')}</span>{/if}
+            {#if posting.reversed}<span class="tag">{t('till.postings.reversed')}</span>{/if}
+            {#if may('sell') && posting.correctable_float}
+              <button class="button quiet" type="button" onclick={() => (floatToCorrect = posting.id)}>
+                {t('correct')}
+              </button>
+            {/if}
+            <div class="dim small">{[tickets, posting.buyer, posting.reason].filter(Boolean).join(' · ')}</div>
+          </th>
+          <td>{dateTime(posting.at)}</td>
+          <td class="whole">
+            {#each posting.tenders as tender, n (n)}
+              <div>
+                {methodName(tender.method)}
+                <Exact text={amount(tender.amount)} /> <span class="dim small">{tender.reference}</span>
+              </div>
+            {/each}
+          </td>
+          <td class="n" data-name={t('till.postings.cash')}><Exact text={amount(cash)} /></td>
+        </tr>
+      {/snippet}
+    </DataTable>
     {#if list.next}<footer>
         <button class="button" type="button" onclick={() => list.more()}>{shared('books.more')}</button>
       </footer>{/if}

@@ -10,6 +10,7 @@
   import { actorOf, type Deed } from './entry-text';
   import Head from '$admin/shared/navigation/Head.svelte';
   import { Paged } from '$admin/kit/paged.svelte';
+  import DataTable from '$admin/kit/DataTable.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { credentials, may, operates } from '$admin/shared/session/session.svelte';
   import { actionsOf, GROUPS } from './groups';
@@ -101,23 +102,23 @@
 {:else if !list.items.length && !list.next}
   <div class="card empty"><p>{word('audit.none')}</p></div>
 {:else}
-  <div class="card table-scroll">
-    <table class="list-table cards stacked">
-      <thead>
-        <tr>
-          <th scope="col">{word('audit.when')}</th>
-          <th scope="col">{word('audit.happened')}</th>
-          <th scope="col">{word('audit.changes')}</th>
-          <th scope="col" class="wide-only">{word('audit.address')}</th>
-          <td></td>
-        </tr>
-      </thead>
-      <tbody>
-        {#each list.items as deed (deed.hash)}
-          <AuditEntryRow {deed} onfilter={(only: Partial<Filters>) => filter({ ...NONE, of: filters.of, ...only })} />
-        {/each}
-      </tbody>
-    </table>
+  <div class="card">
+    <DataTable
+      class="cards stacked"
+      columns={[
+        word('audit.when'),
+        word('audit.happened'),
+        word('audit.changes'),
+        { name: word('audit.address'), class: 'wide-only' },
+        '',
+      ]}
+      rows={list.items}
+      key={(deed) => deed.hash}
+    >
+      {#snippet row(deed)}
+        <AuditEntryRow {deed} onfilter={(only: Partial<Filters>) => filter({ ...NONE, of: filters.of, ...only })} />
+      {/snippet}
+    </DataTable>
     {#if list.next}<footer>
         <button class="button" type="button" onclick={() => list.more()}>{t('more')}</button>
       </footer>{/if}

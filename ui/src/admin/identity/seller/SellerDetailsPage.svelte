@@ -1,12 +1,13 @@
 <!-- Who sells: one form for the legal notice and for invoices. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { client, given } from '$lib/api/client';
   import { Work } from '$lib/components/work.svelte';
   import { isExample } from '$admin/shared/example/example.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import CountryField from '$admin/shared/books/CountryField.svelte';
   import Field from '$admin/kit/Field.svelte';
+  import Loaded from '$admin/kit/Loaded.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization, renameHouse } from '$admin/shared/session/session.svelte';
   import { type Draft, isBlank, isUnnamed, sharedOf, toDraft, toParty, toSeller } from './seller-form';
@@ -35,16 +36,15 @@
       ? `${venue.address}\n${venue.postcode ?? ''} ${venue.city ?? ''}`.replace('\n ', '\n').trim()
       : '';
   }
-  const load = () =>
-    work.do(async () => {
-      const asked = client.GET('/api/v1/organizations/{organization}', { params });
-      const [profile, invoicing] = await Promise.all([given(asked), readInvoicing()]);
-      version = (await asked).response.headers.get('etag') ?? '';
-      const found = toDraft(profile.seller, invoicing.seller);
-      if (isBlank(found.seller)) found.seller.address = await venueAddress().catch(() => '');
-      [draft, shopName] = [found, isUnnamed(profile.name) ? '' : undefined];
-    });
-  onMount(load);
+  const stored = Query.of(async () => {
+    const asked = client.GET('/api/v1/organizations/{organization}', { params });
+    const [profile, invoicing] = await Promise.all([given(asked), readInvoicing()]);
+    version = (await asked).response.headers.get('etag') ?? '';
+    const found = toDraft(profile.seller, invoicing.seller);
+    if (isBlank(found.seller)) found.seller.address = await venueAddress().catch(() => '');
+    [draft, shopName] = [found, isUnnamed(profile.name) ? '' : undefined];
+    return found;
+  });
 
   function save(event: SubmitEvent, edited: Draft): void {
     event.preventDefault();
@@ -70,7 +70,8 @@
   {#if draft}<button class="button main" form="seller" disabled={work.busy}>{t('looks.save')}</button>{/if}
 </Head>
 <p class="lead">{t('seller.hint')}</p>
-{#if work.problem}<Refusal problem={work.problem} retry={draft ? undefined : load} />{/if}
+{#if work.problem}<Refusal problem={work.problem} />{/if}
+<Loaded of={stored} />
 {#if draft}
   {@const edited = draft}
   {@const required = !isBlank(draft.seller)}

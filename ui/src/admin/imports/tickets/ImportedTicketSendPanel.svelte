@@ -2,57 +2,55 @@
 <script lang="ts">
   import { client, given } from '$lib/api/client';
   import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { playing } from '$admin/shared/showtimes/programme';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization } from '$admin/shared/session/session.svelte';
   import { word } from './words';
 
   const path = { params: { path: { organization: organization() ?? '' } } };
   const work = new Work();
-  let untold = $state(0);
+  const imports = Query.of(() => given(client.GET('/api/v1/organizations/{organization}/imports', path)));
+  const untold = $derived(imports.value?.untold ?? 0);
   /** Performances with tickets that buyers cannot see yet. */
   let drafts = $state(0);
   let asks = $state(false);
   let sent: number | undefined = $state();
 
-  async function count(): Promise<void> {
-    ({ untold } = await given(client.GET('/api/v1/organizations/{organization}/imports', path)));
-  }
   async function ask(): Promise<void> {
     const sold = (await playing()).filter(({ showtime }) => showtime.places.sold);
     drafts = sold.filter(({ showtime }) => [showtime.state, showtime.event_state].includes('draft')).length;
     asks = true;
   }
-  async function send(): Promise<void> {
-    ({ sent } = await given(client.POST('/api/v1/organizations/{organization}/imports/tickets', path)));
+  async function send(headers: Record<string, string>): Promise<void> {
+    ({ sent } = await given(client.POST('/api/v1/organizations/{organization}/imports/tickets', { ...path, headers })));
     asks = false;
-    await count();
+    await imports.reload();
   }
-  void work.do(count);
 </script>
 
 {#if sent !== undefined}<p class="note good" role="status">{word('moving.sent', { n: sent })}</p>{/if}
+{#if imports.problem}<Refusal problem={imports.problem} retry={imports.reload} />{/if}
 {#if work.problem}<Refusal problem={work.problem} />{/if}
 {#if untold}
   <section class="card" data-untold={untold}>
     <div class="in stack">
       <p>{word('moving.send.more', { n: untold })}</p>
-      <button class="button" type="button" disabled={work.busy} onclick={() => work.do(ask)}>
+      <button class="button" type="button" disabled={work.busy || imports.isLoading} onclick={() => work.do(ask)}>
         {word('moving.send')}
       </button>
     </div>
   </section>
 {/if}
 {#if asks}
-  <Confirm
+  <ActionDialog
     title={word('moving.send.sure', { n: untold })}
     does={word('moving.send')}
-    busy={work.busy}
     ready={!drafts}
-    onyes={() => work.do(send)}
+    run={send}
     onno={() => (asks = false)}
   >
     <p>{drafts ? word('moving.send.drafts', { n: drafts }) : word('moving.send.sure.more')}</p>
-  </Confirm>
+  </ActionDialog>
 {/if}

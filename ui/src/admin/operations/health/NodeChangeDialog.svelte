@@ -7,14 +7,11 @@
 
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { t } from 'texts:admin-health';
 
   type Props = Proposal & { nodes: Schemas['NodeHealth'][]; reload: () => Promise<void>; onclose: () => void };
   let { action, node, name, nodes, reload, onclose }: Props = $props();
-  const work = new Work();
 
   const voters = $derived(nodes.filter(({ role }) => role !== 'learner'));
   const others = $derived(voters.filter(({ id }) => id !== node));
@@ -33,15 +30,14 @@
     const body = { draining: action === 'drain' };
     return given(client.PUT('/api/v1/cluster/nodes/{node}/draining', { params, body }));
   }
-  const onyes = () => work.do(() => send().then(reload).then(onclose));
+  const run = () => send().then(reload).then(onclose);
 </script>
 
-<Confirm title={t(`sure.${action}`, { node: name })} does={t(`node.${action}`)} busy={work.busy} {onyes} onno={onclose}>
+<ActionDialog title={t(`sure.${action}`, { node: name })} does={t(`node.${action}`)} {run} onno={onclose}>
   {#if action === 'drain' && isNeeded}
     <p class="note warn">{t('system.nodes.needed')}</p>
   {:else}
     <p>{t(`sure.${action}.more`, { node: name, n: Math.floor(others.length / 2) + 1 })}</p>
   {/if}
   {#if action === 'remove' && isLeader}<p class="strong">{t('sure.remove.leader')}</p>{/if}
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>

@@ -1,12 +1,12 @@
 <!-- The nodes' technical figures, adding and removing nodes, and what has changed while this is shown. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { type Problem, problemOf } from '$lib/api/problem';
   import { language } from '$lib/i18n/words.svelte';
   import { type Change, changes, nameOf } from './cluster';
   import Field from '$admin/kit/Field.svelte';
+  import DataTable from '$admin/kit/DataTable.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { repeat } from '$admin/kit/repeat.svelte';
   import { when } from '$admin/operations/services/status-text';
   import type { Proposal } from './NodeChangeDialog.svelte';
   import { t } from 'texts:admin-health';
@@ -16,22 +16,22 @@
   const CHANGES_MAX = 30;
   const FIGURES = ['index', 'lag', 'disk', 'sockets', 'requests'] as const;
   type Sample = Schemas['Cluster'] & { atMs: number };
-  let cluster: Sample | undefined = $state.raw();
   let previous: Sample | undefined = $state.raw();
   let history: Change[] = $state.raw([]);
-  let problem: Problem | undefined = $state.raw();
   let address = $state('');
 
-  repeat(EVERY_MS, async () => {
-    try {
-      const next = { ...(await given(client.GET('/api/v1/cluster'))), atMs: performance.now() };
-      const found = cluster ? changes(cluster, next, new Date().toISOString()) : [];
-      history = [...found.reverse(), ...history].slice(0, CHANGES_MAX);
-      [previous, cluster, problem] = [cluster, next, undefined];
-    } catch (error) {
-      problem = problemOf(error);
-    }
+  const read = async (): Promise<Sample> => ({
+    ...(await given(client.GET('/api/v1/cluster'))),
+    atMs: performance.now(),
   });
+  const samples = Query.of(read, { everyMs: EVERY_MS, onvalue: compare });
+  const { value: cluster, problem } = $derived(samples);
+
+  function compare(next: Sample): void {
+    const found = cluster ? changes(cluster, next, new Date().toISOString()) : [];
+    history = [...found.reverse(), ...history].slice(0, CHANGES_MAX);
+    previous = cluster;
+  }
 
   const number = (value?: number | null) => value?.toLocaleString(language(), { maximumFractionDigits: 1 }) ?? '–';
   function figuresOf({ id, lag, says }: Schemas['ClusterNode'], { committed, atMs }: Sample) {
@@ -54,38 +54,34 @@
 
 {#if problem}<Refusal {problem} />{/if}
 {#if cluster}
-  <div class="table-scroll">
-    <table class="list-table cards">
-      <thead>
-        <tr>
-          <th scope="col">{t('system.node')}</th>
-          {#each FIGURES as figure (figure)}<th scope="col" class="n">{t(`node.${figure}`)}</th>{/each}
-          <th scope="col"><span class="vh">{t('system.manage')}</span></th>
-        </tr>
-      </thead>
-      <tbody>
-        {#each [...cluster.nodes].sort((a, b) => nameOf(a).localeCompare(nameOf(b))) as node (node.id)}
-          {@const figures = figuresOf(node, cluster)}
-          {@const target = { node: node.id, name: nameOf(node) }}
-          <tr data-member={node.id}>
-            <th scope="row" class="whole">
-              {target.name}<br /><span class="small dim">{node.address} · {node.id}</span>
-            </th>
-            {#each FIGURES as figure (figure)}
-              <td class="n" data-name={t(`node.${figure}`)}>{number(figures[figure])}</td>
-            {/each}
-            <td class="n whole">
-              <span class="acts">
-                <button type="button" onclick={() => propose({ action: 'remove', ...target })}>
-                  {t('node.remove')}
-                </button>
-              </span>
-            </td>
-          </tr>
+  <DataTable
+    columns={[
+      t('system.node'),
+      ...FIGURES.map((figure) => ({ name: t(`node.${figure}`), class: 'n' })),
+      { name: t('system.manage'), isHidden: true },
+    ]}
+    rows={[...cluster.nodes].sort((a, b) => nameOf(a).localeCompare(nameOf(b)))}
+  >
+    {#snippet row(node)}
+      {@const figures = figuresOf(node, cluster)}
+      {@const target = { node: node.id, name: nameOf(node) }}
+      <tr data-member={node.id}>
+        <th scope="row" class="whole">
+          {target.name}<br /><span class="small dim">{node.address} · {node.id}</span>
+        </th>
+        {#each FIGURES as figure (figure)}
+          <td class="n" data-name={t(`node.${figure}`)}>{number(figures[figure])}</td>
         {/each}
-      </tbody>
-    </table>
-  </div>
+        <td class="n whole">
+          <span class="acts">
+            <button type="button" onclick={() => propose({ action: 'remove', ...target })}>
+              {t('node.remove')}
+            </button>
+          </span>
+        </td>
+      </tr>
+    {/snippet}
+  </DataTable>
   <form class="stack" onsubmit={add}>
     <p class="small dim">
       {t('cluster.term')}: {number(cluster.term)} · {t('cluster.committed')}: {number(cluster.committed)}

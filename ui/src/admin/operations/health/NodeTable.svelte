@@ -3,6 +3,7 @@
   import type { Schemas } from '$lib/api/client';
   import { percent } from '$lib/i18n/format';
   import { language } from '$lib/i18n/words.svelte';
+  import DataTable from '$admin/kit/DataTable.svelte';
   import NodeChangeDialog, { type NodeAction, type Proposal } from './NodeChangeDialog.svelte';
   import NodeDetails from './NodeDetails.svelte';
   import { t } from 'texts:admin-health';
@@ -38,42 +39,38 @@
   <header>
     <h2 id="nodes">{t('system.nodes')}</h2>
   </header>
-  <div class="table-scroll">
-    <table class="list-table cards">
-      <thead>
-        <tr>
-          <th scope="col">{t('system.node')}</th>
-          <th scope="col">{t('system.status')}</th>
-          <th scope="col">{t('system.role')}</th>
-          <th scope="col">{t('system.version')}</th>
-          <th scope="col" class="n">{t('system.clock')}</th>
-          <th scope="col" class="n">{t('system.disk')}</th>
-          <th scope="col"><span class="vh">{t('system.manage')}</span></th>
-        </tr>
-      </thead>
-      <tbody>
-        {#each nodes as node (node.id)}
-          <tr data-node={node.id} data-role={node.role}>
-            <th scope="row">{name(node)}</th>
-            <td><span class="tag {TONES[node.state]}">{t(`system.state.${node.state}`)}</span></td>
-            <td>{role(node)}</td>
-            <td data-name={t('system.version')}>{node.version ?? '–'}</td>
-            <td class="n" data-name={t('system.clock')}>{clock(node)}</td>
-            <td class="n" data-name={t('system.disk')}>{disk(node)}</td>
-            <td class="n whole">
-              <span class="acts">
-                {#each actions(node) as action (action)}
-                  <button type="button" onclick={() => (proposal = { action, node: node.id, name: name(node) })}>
-                    {t(`node.${action}`)}
-                  </button>
-                {/each}
-              </span>
-            </td>
-          </tr>
-        {/each}
-      </tbody>
-    </table>
-  </div>
+  <DataTable
+    columns={[
+      t('system.node'),
+      t('system.status'),
+      t('system.role'),
+      t('system.version'),
+      { name: t('system.clock'), class: 'n' },
+      { name: t('system.disk'), class: 'n' },
+      { name: t('system.manage'), isHidden: true },
+    ]}
+    rows={nodes}
+  >
+    {#snippet row(node)}
+      <tr data-node={node.id} data-role={node.role}>
+        <th scope="row">{name(node)}</th>
+        <td><span class="tag {TONES[node.state]}">{t(`system.state.${node.state}`)}</span></td>
+        <td>{role(node)}</td>
+        <td data-name={t('system.version')}>{node.version ?? '–'}</td>
+        <td class="n" data-name={t('system.clock')}>{clock(node)}</td>
+        <td class="n" data-name={t('system.disk')}>{disk(node)}</td>
+        <td class="n whole">
+          <span class="acts">
+            {#each actions(node) as action (action)}
+              <button type="button" onclick={() => (proposal = { action, node: node.id, name: name(node) })}>
+                {t(`node.${action}`)}
+              </button>
+            {/each}
+          </span>
+        </td>
+      </tr>
+    {/snippet}
+  </DataTable>
   <details bind:open={isOpen}>
     <summary>{t('system.nodes.details')}</summary>
     {#if isOpen}<NodeDetails propose={(next: Proposal) => (proposal = next)} />{/if}

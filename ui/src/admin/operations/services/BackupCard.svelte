@@ -4,7 +4,7 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { store, stored } from '$lib/api/storage';
   import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { KEY_UNCONFIRMED } from './backup';
   import BackupStatusDetails from './BackupStatusDetails.svelte';
@@ -15,7 +15,7 @@
   import { t } from 'texts:admin-services';
 
   let { status, reload }: { status: Schemas['BackupStatus']; reload: () => Promise<void> } = $props();
-  const [work, removing] = [new Work(), new Work()];
+  const work = new Work();
   let heading: HTMLElement | undefined = $state();
   let view: 'status' | 'form' | Schemas['BackupSetUp'] = $state.raw('status');
   let isUnconfirmed = $state(stored<boolean>(KEY_UNCONFIRMED, false));
@@ -50,13 +50,12 @@
       await given(client.POST('/api/v1/cluster/backup/test', { body: { target } }));
       hasPassed = true;
     });
-  const turnOff = () =>
-    removing.do(async () => {
-      await given(client.DELETE('/api/v1/cluster/backup/settings'));
-      isAsking = false;
-      await reload();
-      await show('status');
-    });
+  async function turnOff(): Promise<void> {
+    await given(client.DELETE('/api/v1/cluster/backup/settings'));
+    isAsking = false;
+    await reload();
+    await show('status');
+  }
 </script>
 
 <section class="card" id="backup" aria-labelledby="backup-title">
@@ -99,16 +98,14 @@
   </div>
 </section>
 {#if isAsking}
-  <Confirm
+  <ActionDialog
     title={t('services.backup.off')}
     does={t('services.turn_off')}
     grave
-    busy={removing.busy}
-    onyes={turnOff}
+    run={turnOff}
     onno={() => (isAsking = false)}
   >
     <p>{t('services.backup.off.more')}</p>
     <label class="check"><input type="checkbox" required />{t('services.backup.off.sure')}</label>
-    {#if removing.problem}<Refusal problem={removing.problem} />{/if}
-  </Confirm>
+  </ActionDialog>
 {/if}

@@ -2,22 +2,18 @@
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
   import Filled from '$lib/components/Filled.svelte';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { when } from './status-text';
   import { t } from 'texts:admin-services';
 
   let { by, reload }: { by: Schemas['Successor']; reload: () => Promise<void> } = $props();
-  const work = new Work();
   const nodes = $derived(by.nodes.join(', ') || '–');
   let isAsking = $state(false);
-  const takeOver = () =>
-    work.do(async () => {
-      await given(client.POST('/api/v1/cluster/backup/open-sales', { params: { query: { as: 'successor' } } }));
-      isAsking = false;
-      await reload();
-    });
+  async function takeOver(): Promise<void> {
+    await given(client.POST('/api/v1/cluster/backup/open-sales', { params: { query: { as: 'successor' } } }));
+    isAsking = false;
+    await reload();
+  }
 </script>
 
 <section class="note bad" aria-labelledby="replaced-title" data-replaced>
@@ -31,18 +27,16 @@
   </p>
 </section>
 {#if isAsking}
-  <Confirm
+  <ActionDialog
     title={t('services.replaced.take_over')}
     does={t('services.open.other.do')}
     grave
-    busy={work.busy}
-    onyes={takeOver}
+    run={takeOver}
     onno={() => (isAsking = false)}
   >
     <p><Filled text={t('services.replaced.take_over.more')} {nodes} /></p>
     <label class="check"><input type="checkbox" required />{t('services.open.other.sure')}</label>
-    {#if work.problem}<Refusal problem={work.problem} />{/if}
-  </Confirm>
+  </ActionDialog>
 {/if}
 
 <style>

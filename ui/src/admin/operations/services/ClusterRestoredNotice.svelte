@@ -1,9 +1,7 @@
 <!-- What an operator decides after a restore: when to open sales, and whether to send the messages that were set aside. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import LostSalesLink from './LostSalesLink.svelte';
   import SalesOpenDialog from './SalesOpenDialog.svelte';
   import { when } from './status-text';
@@ -11,7 +9,6 @@
 
   type Props = { restore: Schemas['LastRestore']; lostSales: number; unblocked: number; reload: () => Promise<void> };
   let { restore, lostSales, unblocked, reload }: Props = $props();
-  const work = new Work();
   const period = $derived({ from: when(restore.as_of, 'medium'), to: when(restore.at, 'medium') });
   let asks: 'open' | 'send' | undefined = $state();
 
@@ -22,13 +19,9 @@
       const status = await given(client.GET('/api/v1/cluster/backup/status'));
       [before, left] = [left, status.restore?.messages_set_aside ?? 0];
     }
+    asks = undefined;
+    await reload();
   }
-  const confirm = () =>
-    work.do(async () => {
-      await sendSetAside();
-      asks = undefined;
-      await reload();
-    });
 </script>
 
 {#snippet setAside()}
@@ -68,10 +61,9 @@
   <SalesOpenDialog {restore} {lostSales} {unblocked} {reload} onclose={() => (asks = undefined)} />
 {:else if asks}
   {@const does = t('services.restored.send')}
-  <Confirm title={does} {does} busy={work.busy} onyes={confirm} onno={() => (asks = undefined)}>
+  <ActionDialog title={does} {does} run={sendSetAside} onno={() => (asks = undefined)}>
     <p>{t('services.restored.send.more')}</p>
-    {#if work.problem}<Refusal problem={work.problem} />{/if}
-  </Confirm>
+  </ActionDialog>
 {/if}
 
 <style>

@@ -3,8 +3,7 @@
   import { tick } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
   import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { who } from '$admin/shared/session/session.svelte';
   import MailFailureNotice from './MailFailureNotice.svelte';
   import MailServerForm from './MailServerForm.svelte';
@@ -14,7 +13,7 @@
   import { t } from 'texts:admin+admin-services';
 
   let { status, reload }: { status: Schemas['MailStatus']; reload: () => Promise<void> } = $props();
-  const [testing, removing] = [new Work(), new Work()];
+  const testing = new Work();
   const { source, server, pause, outbox } = $derived(status);
   let heading: HTMLElement | undefined = $state();
   // svelte-ignore state_referenced_locally
@@ -38,12 +37,11 @@
       await given(client.POST('/api/v1/cluster/mail/test', { body: { to: who() } }));
       isSent = true;
     });
-  const turnOff = () =>
-    removing.do(async () => {
-      await given(client.DELETE('/api/v1/cluster/mail/settings'));
-      isAsking = false;
-      await onsaved();
-    });
+  async function turnOff(): Promise<void> {
+    await given(client.DELETE('/api/v1/cluster/mail/settings'));
+    isAsking = false;
+    await onsaved();
+  }
 </script>
 
 <section class="card" id="mail" aria-labelledby="mail-title">
@@ -106,15 +104,7 @@
 </section>
 {#if isAsking}
   {@const does = t(source === 'saved' ? 'services.turn_off' : 'services.mail.remove')}
-  <Confirm
-    title={t('services.mail.off')}
-    {does}
-    grave
-    busy={removing.busy}
-    onyes={turnOff}
-    onno={() => (isAsking = false)}
-  >
+  <ActionDialog title={t('services.mail.off')} {does} grave run={turnOff} onno={() => (isAsking = false)}>
     <p>{t(source === 'saved' ? 'services.mail.off.more' : 'services.mail.off.unused')}</p>
-    {#if removing.problem}<Refusal problem={removing.problem} />{/if}
-  </Confirm>
+  </ActionDialog>
 {/if}

@@ -1,9 +1,8 @@
 <!-- Opens sales after a restore, either in place of the old cluster or as a copy of it. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
+  import { problemOf } from '$lib/api/problem';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import LostSalesLink from './LostSalesLink.svelte';
   import { t } from 'texts:admin-services';
 
@@ -16,28 +15,28 @@
   };
   let { restore, lostSales, unblocked, reload, onclose }: Props = $props();
   const PURPOSES = ['successor', 'copy'] as const;
-  const work = new Work();
   let purpose: (typeof PURPOSES)[number] | undefined = $state();
   let wasRefused = $state(false);
   const stopsOther = $derived(purpose === 'successor' && (wasRefused || restore.other_cluster_seen));
 
   async function submit(): Promise<void> {
     const query = stopsOther ? { as: 'successor' } : purpose === 'copy' ? { as: 'copy' } : {};
-    await work.do(async () => {
+    try {
       await given(client.POST('/api/v1/cluster/backup/open-sales', { params: { query } }));
       onclose();
       await reload();
-    });
-    if (work.problem?.reason === 'other-cluster-running') [wasRefused, work.problem] = [true, undefined];
+    } catch (error) {
+      if (problemOf(error).reason !== 'other-cluster-running') throw error;
+      wasRefused = true;
+    }
   }
 </script>
 
-<Confirm
+<ActionDialog
   title={t('services.restored.open')}
   does={t(stopsOther ? 'services.open.other.do' : 'services.restored.open')}
   grave={stopsOther}
-  busy={work.busy}
-  onyes={submit}
+  run={submit}
   onno={onclose}
 >
   <div class="stack" role="radiogroup" aria-labelledby="confirm-title">
@@ -62,5 +61,4 @@
       <label class="check"><input type="checkbox" required />{t('services.open.other.sure')}</label>
     </div>
   {/if}
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>

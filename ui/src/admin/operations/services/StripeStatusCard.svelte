@@ -1,8 +1,8 @@
 <!-- Whether this organisation takes card payments through its own Stripe account, which its owners connect. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
-  import { client, given, type Schemas } from '$lib/api/client';
+  import { client, given } from '$lib/api/client';
   import { Work } from '$lib/components/work.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { role } from '$admin/shared/session/session.svelte';
   import type { Standing } from './status-text';
@@ -10,8 +10,12 @@
   import { t } from 'texts:admin-services';
 
   const CONFIG = '[payments]\nown_accounts = true';
-  const [loading, checking] = [new Work(), new Work()];
-  let settings: Schemas['StripeSettings'] | undefined = $state.raw();
+  const checking = new Work();
+  const stripe = new Query(
+    () => role() === 'owner' || undefined,
+    () => given(client.GET('/api/v1/stripe')),
+  );
+  const settings = $derived(stripe.value);
   let hasPassed = $state(false);
   const mode = $derived(settings?.available ? settings.mode : undefined);
   const account = $derived(settings?.accounts.find((one) => one.current && one.mode === mode));
@@ -21,14 +25,10 @@
       : { text: t('services.off'), tone: '' },
   );
 
-  const load = () => loading.do(async () => (settings = await given(client.GET('/api/v1/stripe'))));
-  onMount(() => {
-    if (role() === 'owner') void load();
-  });
   const check = () =>
     checking.do(async () => {
       hasPassed = false;
-      settings = await given(client.POST('/api/v1/stripe/check'));
+      stripe.set(await given(client.POST('/api/v1/stripe/check')));
       hasPassed = true;
     });
 </script>
@@ -40,7 +40,7 @@
   </header>
   <div class="in stack">
     {#if role() !== 'owner'}<p>{t('services.stripe.owners')}</p>{/if}
-    {#if loading.problem}<Refusal problem={loading.problem} retry={load} />{/if}
+    {#if stripe.problem}<Refusal problem={stripe.problem} retry={stripe.reload} />{/if}
     {#if settings}
       {#if !settings.available}
         <p>{t('services.stripe.unavailable')}</p>

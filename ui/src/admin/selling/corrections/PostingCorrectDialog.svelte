@@ -2,20 +2,17 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given } from '$lib/api/client';
-  import { Once } from '$lib/api/idempotency';
   import Exact from '$lib/components/Exact.svelte';
-  import { Work } from '$lib/components/work.svelte';
   import Amount from '$admin/kit/money/Amount.svelte';
   import { amountIn, signedIn } from '$admin/kit/money/format';
   import { methodName } from '$admin/kit/money/words';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { dateTime } from '$admin/kit/time/days';
   import { Payment, recordsOnlyTransfers } from '$admin/shared/tenders/payment.svelte';
   import type { Method } from '$admin/shared/tenders/tenders';
   import Tenders from '$admin/shared/tenders/Tenders.svelte';
   import { OwnTill } from '$admin/shared/tenders/till.svelte';
   import { amountOf } from '$admin/kit/money/amounts';
-  import Refusal from '$admin/kit/Refusal.svelte';
   import { balanceChange, cashChange, mistakesOf, type Posting, type Tender } from './correction-effect';
   import { t } from 'texts:admin-corrections';
 
@@ -23,7 +20,7 @@
   type Props = { posting: Posting; balance?: number | undefined; ondone: () => void; onno: () => void };
   let { posting, balance, ondone, onno }: Props = $props();
   const { kind, currency, tenders: before, changeable_amount: changeable } = untrack(() => posting);
-  const [work, once, till] = [new Work(), new Once(), new OwnTill()];
+  const till = new OwnTill();
   const [format, signed] = [amountIn(currency), signedIn(currency)];
   const mistakes = untrack(() => mistakesOf(posting, recordsOnlyTransfers()));
   const ways: Method[] = ['cash', 'card', 'transfer'];
@@ -40,6 +37,7 @@
   const most = $derived(posting.amount + Math.max(0, balance ?? 0));
   const tooMuch = $derived(mistake === 'amount' && amount > most);
   const after = $derived(mistake === 'never' ? [] : payment.tenders);
+  const body = $derived({ reason: reason.trim(), tenders: after });
   const isComplete = $derived(mistake === 'never' || (amount > 0 && !tooMuch && !payment.missing));
   const describe = (tenders: readonly Tender[]) =>
     tenders.map((tender) => `${methodName(tender.method)} ${format(tender.amount)}`).join(' + ') || format(0);
@@ -59,23 +57,18 @@
     payment.choose(chosen === 'amount' ? was : was === 'cash' ? 'card' : 'cash');
   }
 
-  const correct = () =>
-    work.do(async () => {
-      const params = { path: { posting: posting.id } };
-      const body = { reason: reason.trim(), tenders: after };
-      await once.send((headers) =>
-        given(
-          mistake === 'method'
-            ? client.POST('/api/v1/postings/{posting}/method-changes', { params, headers, body })
-            : client.POST('/api/v1/postings/{posting}/reversal', {
-                params,
-                headers,
-                body: mistake === 'amount' ? body : { reason: body.reason },
-              }),
-        ),
-      );
-      ondone();
-    });
+  async function correct(headers: Record<string, string>): Promise<void> {
+    const request = { params: { path: { posting: posting.id } }, headers, body };
+    await given(
+      mistake === 'method'
+        ? client.POST('/api/v1/postings/{posting}/method-changes', request)
+        : client.POST('/api/v1/postings/{posting}/reversal', {
+            ...request,
+            body: mistake === 'amount' ? body : { reason: body.reason },
+          }),
+    );
+    ondone();
+  }
 </script>
 
 {#snippet change(name: string, from: string, to: string)}
@@ -85,15 +78,15 @@
   </div>
 {/snippet}
 
-<Confirm
+<ActionDialog
   title={t(
     kind === 'cash_movement' ? 'correct.title.movement' : kind === 'payout' ? 'correct.title.payout' : 'correct.title',
   )}
   does={t(`correct.do.${mistake}`)}
   amount={format(amount)}
-  busy={work.busy}
   ready={isComplete && !!reason.trim()}
-  onyes={correct}
+  request={[mistake, body]}
+  run={correct}
   {onno}
 >
   <p class="dim">{[describe(before), dateTime(posting.at), posting.by_name].filter(Boolean).join(' · ')}</p>
@@ -146,8 +139,7 @@
     {#if posting.till && !posting.till_open}<p>{t('correct.closed')}</p>{/if}
   {/if}
   <p class="small dim">{t('correct.kept')}</p>
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>
 
 <style>
   p,

@@ -5,8 +5,7 @@
   import { money } from '$lib/i18n/format';
   import { lineName } from '$domain/order-lines/lines';
   import Filled from '$lib/components/Filled.svelte';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { chargebackOwed } from '$admin/selling/orders/balance';
   import { isSelectable } from '$admin/shared/orders/ticket-groups';
   import { refundPreview } from '$admin/selling/orders/refund-preview.svelte';
@@ -18,7 +17,6 @@
   import { t } from 'texts:admin-payments';
 
   let { order, onchange }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void } = $props();
-  const work = new Work();
   let isAsking = $state(false);
   let chosen: number[] = $state([]);
 
@@ -38,14 +36,14 @@
   const justification = new Justification({ choices: () => terms, previewed: () => rest?.unusual });
 
   function ask(): void {
-    [isAsking, chosen, work.problem] = [true, kept.map(({ line }) => line), undefined];
+    [isAsking, chosen] = [true, kept.map(({ line }) => line)];
     justification.reason = '';
   }
-  async function takeBack(): Promise<void> {
+  async function takeBack(headers: Record<string, string>): Promise<void> {
     const reason = justification.reason.trim() || t('dispute.void.reason');
     const body = { ...terms, donate_to: null, keep_fees: false, to_gift_voucher: false, reason };
     const params = { path: { order: order.id } };
-    const changed = await given(client.POST('/api/v1/orders/{order}/refunds', { params, body }));
+    const changed = await given(client.POST('/api/v1/orders/{order}/refunds', { params, headers, body }));
     isAsking = false;
     onchange(changed);
   }
@@ -61,15 +59,14 @@
 {/if}
 <!-- The wrapper keeps the surrounding note's colour and margins away from the dialog. -->
 {#if isAsking}
-  {@const problem = work.problem ?? preview.problem}
   <div>
-    <Confirm
+    <ActionDialog
       title={t(`dispute.${what}.sure`)}
       does={t(`dispute.${what}.do`)}
       grave
-      busy={work.busy}
       ready={preview.isCurrent && !justification.isMissing}
-      onyes={() => work.do(takeBack)}
+      request={[terms, justification.reason]}
+      run={takeBack}
       onno={() => (isAsking = false)}
     >
       <p>{t(`dispute.${what}.sure.more`, { places: valid.map((ticket) => ticket.label).join(', ') })}</p>
@@ -85,8 +82,8 @@
         <RefundDestinationList returned={rest.returned} hidesDeducted isStale={!preview.isCurrent} />
       {/if}
       <RefundReasonField {justification} />
-      {#if problem}<Refusal {problem} />{/if}
-    </Confirm>
+      {#if preview.problem}<Refusal problem={preview.problem} />{/if}
+    </ActionDialog>
   </div>
 {/if}
 

@@ -2,20 +2,17 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
-  import { Once } from '$lib/api/idempotency';
   import { money } from '$lib/i18n/format';
   import { giftLineOf } from '$domain/order-lines/lines';
   import Filled from '$lib/components/Filled.svelte';
-  import { Work } from '$lib/components/work.svelte';
   import { go } from '$lib/navigation/router.svelte';
   import { methodName } from '$admin/kit/money/words';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { refundsDue } from '$admin/shared/orders/owed';
   import { Payment } from '$admin/shared/tenders/payment.svelte';
   import Tenders from '$admin/shared/tenders/Tenders.svelte';
   import { OwnTill } from '$admin/shared/tenders/till.svelte';
   import TillNote from '$admin/shared/tenders/TillNote.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
   import { t } from 'texts:admin-gifts';
 
   type Props = {
@@ -25,12 +22,13 @@
     onno: () => void;
   };
   let { gift, voiding, ondone, onno }: Props = $props();
-  const [work, once, till] = [new Work(), new Once(), new OwnTill()];
+  const till = new OwnTill();
   let reason = $state('');
   let how = $state(untrack(() => (voiding.order ? 'order' : voiding.sale ? 'sale' : 'payout')));
   const show = (amount: number) => money({ amount, currency: gift.currency });
   const due = () => ({ amount: gift.balance, currency: gift.currency });
   const payment = new Payment({ due, ways: () => ['cash', 'card', 'transfer'], till, out: true });
+  const body = $derived({ reason, ...(how === 'payout' ? { tenders: payment.tenders } : {}) });
   const paid = $derived(
     voiding.sale?.map((tender) => `${methodName(tender.method)} ${show(tender.amount)}`).join(', '),
   );
@@ -42,30 +40,28 @@
     // Unless the voucher's line is named, the tickets that were bought with it would be refunded instead.
     const line = giftLineOf(before);
     const lines = line ? [{ line: line.line }] : [];
-    const body = { reason, tickets: [], lines, donate_to: null, keep_fees: false, to_gift_voucher: false };
-    await given(client.POST('/api/v1/orders/{order}/refunds', { params, headers, body }));
+    const terms = { reason, tickets: [], lines, donate_to: null, keep_fees: false, to_gift_voucher: false };
+    await given(client.POST('/api/v1/orders/{order}/refunds', { params, headers, body: terms }));
     const owed = refundsDue(await read()).find(({ id }) => !before.refunds.some((earlier) => earlier.id === id));
     if (owed) go(`/admin/order/${order}?payout=${owed.id}`);
     else ondone();
   }
-  async function request(headers: Record<string, string>): Promise<void> {
+  async function send(headers: Record<string, string>): Promise<void> {
     if (voiding.order) return refund(voiding.order, headers);
-    const body = { reason, ...(how === 'payout' ? { tenders: payment.tenders } : {}) };
     await given(
       client.POST('/api/v1/gift-vouchers/{gift}/void', { params: { path: { gift: gift.id } }, headers, body }),
     );
     ondone();
   }
-  const send = () => work.do(() => once.send(request));
 </script>
 
-<Confirm
+<ActionDialog
   title={t('gifts.void.do')}
   does={t('gifts.void.do')}
   grave
-  busy={work.busy}
   ready={!!reason.trim() && (how !== 'payout' || !payment.missing)}
-  onyes={send}
+  request={body}
+  run={send}
   {onno}
 >
   <p>
@@ -97,5 +93,4 @@
     <Tenders {payment} />
     <p class="small"><TillNote {till} currency={gift.currency} /></p>
   {/if}
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>

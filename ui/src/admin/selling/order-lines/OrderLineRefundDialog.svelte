@@ -2,18 +2,15 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
-  import { Once } from '$lib/api/idempotency';
   import { money } from '$lib/i18n/format';
   import { lineName } from '$domain/order-lines/lines';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import MembershipEndNotice from '$admin/subscriptions/memberships/MembershipEndNotice.svelte';
   import CancellationInvoiceNotice from '$admin/selling/orders/CancellationInvoiceNotice.svelte';
   import { refundPreview } from '$admin/selling/orders/refund-preview.svelte';
   import RefundDestinationList from '$admin/selling/orders/RefundDestinationList.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
   import { Justification } from '$admin/selling/unusual-refunds/justification.svelte';
   import RefundReasonField from '$admin/selling/unusual-refunds/RefundReasonField.svelte';
   import RefundDonationField from './RefundDonationField.svelte';
@@ -28,7 +25,6 @@
     onno: () => void;
   };
   let { order, performanceOf, ondone, onno }: Props = $props();
-  const [work, once] = [new Work(), new Once()];
   const rows = $state(
     untrack(() => refundableLines(order)).map((line, _, all) => {
       const left = line.quantity - line.refunded;
@@ -56,22 +52,22 @@
   const sum = $derived(preview.problem ? undefined : preview.value?.amount);
   const justification = new Justification({ choices: () => terms.lines, previewed: () => preview.value?.unusual });
   const isReady = $derived(isValid && preview.isCurrent);
+  const body = $derived({ ...terms, reason: justification.reason.trim() });
 
-  async function refund(): Promise<void> {
-    const request = { params: { path: { order: order.id } }, body: { ...terms, reason: justification.reason.trim() } };
-    const send = () =>
-      once.send((headers) => given(client.POST('/api/v1/orders/{order}/refunds', { ...request, headers })));
+  async function refund(headers: Record<string, string>): Promise<void> {
+    const request = { params: { path: { order: order.id } }, headers, body };
+    const send = () => given(client.POST('/api/v1/orders/{order}/refunds', request));
     if (await justification.attempt(send)) ondone(!!request.body.donate_to);
   }
 </script>
 
-<Confirm
+<ActionDialog
   title={t('give_back.title')}
   does={t(!sum || !isReady ? 'give_back' : terms.donate_to ? 'give_back.donate.do' : 'give_back.do')}
   amount={sum && money(sum)}
-  busy={work.busy}
   ready={isReady && !justification.isMissing}
-  onyes={() => work.do(refund)}
+  request={body}
+  run={refund}
   {onno}
 >
   <div>
@@ -115,7 +111,6 @@
     <MembershipEndNotice {id} />
   {/each}
   <RefundReasonField {justification} isOffered />
-  {#if preview.problem}<Refusal problem={preview.problem} />{/if}
   {#if sum?.amount && order.unpaid}<CancellationInvoiceNotice amount={sum} unpaid={order.unpaid} />
   {:else if sum}
     {@const text = terms.donate_to ? t('owed.donate.preview') : t('refund.preview')}
@@ -138,8 +133,7 @@
     </label>
     <RefundDonationField disabled={toVoucher} bind:fund />
   {/if}
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>
 
 <style>
   .line {

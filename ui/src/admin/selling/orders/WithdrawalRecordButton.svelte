@@ -5,35 +5,30 @@
   import { lastDay } from '$domain/legal/withdrawal-period';
   import { giftLineOf } from '$domain/order-lines/lines';
   import Filled from '$lib/components/Filled.svelte';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { t } from 'texts:admin-orders';
 
   type Props = { order: Schemas['Order']; ondone: (order: Schemas['Order']) => void };
   let { order, ondone }: Props = $props();
 
-  const work = new Work();
   let isAsking = $state(false);
   const withdrawal = $derived((order.gift ?? giftLineOf(order)?.gift)?.withdrawal);
 
-  async function record(): Promise<void> {
+  async function record(headers: Record<string, string>): Promise<void> {
     const params = { path: { order: order.id } };
-    await work.do(async () => ondone(await given(client.POST('/api/v1/orders/{order}/withdrawal', { params }))));
+    ondone(await given(client.POST('/api/v1/orders/{order}/withdrawal', { params, headers })));
     isAsking = false;
   }
 </script>
 
-{#if work.problem}<Refusal problem={work.problem} />{/if}
 {#if withdrawal?.refund}
   {#if withdrawal.ends_at}<p>{t('order.withdrawal.until', { day: lastDay(withdrawal.ends_at) })}</p>{/if}
   <p><button class="button" type="button" onclick={() => (isAsking = true)}>{t('order.withdrawal')}</button></p>
   {#if isAsking}
-    <Confirm
+    <ActionDialog
       title={t('order.withdrawal.sure')}
       does={t('order.withdrawal')}
-      busy={work.busy}
-      onyes={record}
+      run={record}
       onno={() => (isAsking = false)}
     >
       <p>
@@ -43,6 +38,6 @@
         />
       </p>
       <p>{t('order.withdrawal.email', { email: order.buyer.email ?? '' })}</p>
-    </Confirm>
+    </ActionDialog>
   {/if}
 {/if}

@@ -1,30 +1,26 @@
 <!-- Who has been given tickets for a performance, and why. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
-  import { client, given, type Schemas } from '$lib/api/client';
+  import { client, given } from '$lib/api/client';
   import { every } from '$lib/api/every';
   import { language } from '$lib/i18n/words.svelte';
-  import { Work } from '$lib/components/work.svelte';
   import type { Shown } from '$admin/shared/showtimes/programme';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { t } from 'texts:admin-house';
 
   let { shown }: { shown: Shown } = $props();
-  const work = new Work();
-  let guests: Schemas['Guest'][] | undefined = $state.raw();
-
-  async function load(): Promise<void> {
+  const list = Query.of(async () => {
     const path = { showtime: shown.showtime.id };
     const all = await every((query) =>
       given(client.GET('/api/v1/showtimes/{showtime}/guest-list', { params: { path, query } })),
     );
-    guests = all.sort((a, b) => a.name.localeCompare(b.name, language()));
-  }
-  onMount(() => void work.do(load));
+    return all.sort((a, b) => a.name.localeCompare(b.name, language()));
+  });
+  const guests = $derived(list.value);
 </script>
 
 <h2 class="rule">{t('guests')}</h2>
-{#if work.problem}<Refusal problem={work.problem} retry={() => work.do(load)} />{/if}
+{#if list.problem}<Refusal problem={list.problem} retry={list.reload} />{/if}
 {#if guests?.length}
   <ul class="plain">
     {#each guests as { order, name, booking_reference, reason, places, came } (order)}

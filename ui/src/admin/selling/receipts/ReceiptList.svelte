@@ -1,24 +1,20 @@
 <!-- The receipts of an order or a gift voucher, each with a button to print it. Create it again when they change. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import Exact from '$lib/components/Exact.svelte';
-  import { Work } from '$lib/components/work.svelte';
   import { amountIn } from '$admin/kit/money/format';
   import { dateTime } from '$admin/kit/time/days';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { receiptKind } from './receipt-title';
-  import { loadReceipts, printReceipt, type Receipt, type ReceiptSource } from './print-receipts';
+  import { loadReceipts, printReceipt, type ReceiptSource } from './print-receipts';
   import { t } from 'texts:admin-receipts';
 
   let { source }: { source: ReceiptSource } = $props();
-  const work = new Work();
-  let receipts: Receipt[] = $state.raw([]);
-
-  const load = () => work.do(async () => (receipts = await loadReceipts(source)));
-  onMount(load);
+  const list = Query.of(() => loadReceipts(source));
+  const receipts = $derived(list.value ?? []);
 </script>
 
-{#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
+{#if list.problem}<Refusal problem={list.problem} retry={list.reload} />{/if}
 {#if receipts.length}
   {#if 'order' in source}<h2 class="rule">{t('receipts')}</h2>{:else}<h3>{t('receipts')}</h3>{/if}
   <ul class="plain" data-receipts>

@@ -1,9 +1,7 @@
 <!-- Asks for a customer. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { contactLine, type Customer, customerName } from './customer';
   import CustomerEditDialog from './CustomerEditDialog.svelte';
   import CustomerNameField from './CustomerNameField.svelte';
@@ -22,19 +20,17 @@
     onno: () => void;
   };
   let { title, does, hint, except, mayAdd, children, onchosen, onno }: Props = $props();
-  const work = new Work();
   let isAdding = $state(false);
   let typed = $state('');
   let chosen: Customer | undefined = $state.raw();
 </script>
 
-<Confirm
+<ActionDialog
   {title}
   titleId="choose-title"
   {does}
   ready={!!chosen}
-  busy={work.busy}
-  onyes={() => work.do(async () => chosen && onchosen(chosen))}
+  run={async () => chosen && onchosen(chosen)}
   {onno}
 >
   <div class="stack">
@@ -47,9 +43,8 @@
     {/if}
     {@render children?.()}
     {#if hint}<p class="dim">{hint}</p>{/if}
-    {#if work.problem}<Refusal problem={work.problem} />{/if}
   </div>
-</Confirm>
+</ActionDialog>
 {#if isAdding}<CustomerEditDialog
     onsaved={(saved) => ([chosen, isAdding] = [saved, false])}
     onno={() => (isAdding = false)}

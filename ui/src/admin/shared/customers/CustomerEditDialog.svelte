@@ -3,8 +3,7 @@
   import { untrack } from 'svelte';
   import { client, given } from '$lib/api/client';
   import { list } from '$lib/i18n/format';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import Field from '$admin/kit/Field.svelte';
   import { LABEL_CHARS_MAX } from '$admin/kit/limits';
   import { replaceCodes } from './replace-codes';
@@ -36,7 +35,6 @@
     ['access_needs', 5000],
     ['notes', 5000],
   ] as const;
-  const work = new Work();
   const before = untrack(() => formOf(customer));
   const home = untrack(() => customer ?? livesWith);
   const shared = untrack(
@@ -56,34 +54,33 @@
   );
   const exposed = $derived(replacesCodes ? movers : []);
 
-  const save = () =>
-    work.do(async () => {
-      const body = patch as Details;
-      // Save may be pressed before the box has appeared, or while it shows the number for an earlier input.
-      const count = customer ? await countBookings(customer.id, body) : 0;
-      // A booking that kept the old address would show it the new codes.
-      const movesBookings = updatesBookings || exposed.length > 0;
-      const areUpdated = movesBookings && count > 0;
-      const query = { update_bookings: areUpdated };
-      const request = customer
-        ? client.PATCH('/api/v1/customers/{customer}', {
-            params: { ...pathOf(customer.id).params, query },
-            headers: { 'if-match': etag },
-            body,
-          })
-        : client.POST('/api/v1/customers', { body });
-      if ((await request).response.status === 412) await onstale?.();
-      const saved = await given(request);
-      try {
-        await sharing.moveOthers(movesBookings);
-        for (const owner of exposed) await replaceCodes(owner);
-      } catch (error) {
-        // This customer has been saved, so another attempt needs their new ETag.
-        await onstale?.();
-        throw error;
-      }
-      await onsaved(saved, { count, areUpdated });
-    });
+  async function save(headers: Record<string, string>): Promise<void> {
+    const body = patch as Details;
+    // Save may be pressed before the box has appeared, or while it shows the number for an earlier input.
+    const count = customer ? await countBookings(customer.id, body) : 0;
+    // A booking that kept the old address would show it the new codes.
+    const movesBookings = updatesBookings || exposed.length > 0;
+    const areUpdated = movesBookings && count > 0;
+    const query = { update_bookings: areUpdated };
+    const request = customer
+      ? client.PATCH('/api/v1/customers/{customer}', {
+          params: { ...pathOf(customer.id).params, query },
+          headers: { 'if-match': etag },
+          body,
+        })
+      : client.POST('/api/v1/customers', { headers, body });
+    if ((await request).response.status === 412) await onstale?.();
+    const saved = await given(request);
+    try {
+      await sharing.moveOthers(movesBookings);
+      for (const owner of exposed) await replaceCodes(owner);
+    } catch (error) {
+      // This customer has been saved, so another attempt needs their new ETag.
+      await onstale?.();
+      throw error;
+    }
+    await onsaved(saved, { count, areUpdated });
+  }
 </script>
 
 {#snippet move(field: keyof Addresses)}
@@ -95,11 +92,11 @@
   />
 {/snippet}
 
-<Confirm
+<ActionDialog
   title={t(customer ? 'cus.edit' : livesWith ? 'cus.household.add' : 'cus.add')}
   does={t('save')}
-  busy={work.busy}
-  onyes={save}
+  request={patch}
+  run={save}
   {onno}
 >
   {#if livesWith}<p class="dim">{t('cus.household.more')}</p>{/if}
@@ -153,20 +150,22 @@
     </label>
     {#if field === 'postal_address'}{@render move(field)}{/if}
   {/each}
-  {#if work.problem?.status === 412}
-    <div class="note warn" role="alert">
-      <p>{t('cus.stale')}</p>
-      {#each changedFields(before, latest) as field (field)}
-        {@const value = latest[field]}
-        <p><strong>{t(`cus.field.${field}`)}:</strong> {value === true ? t('yes') : value || '–'}</p>
-      {/each}
-    </div>
-  {:else if work.problem?.reason === 'email-of-other-customer'}
-    <p class="note bad" role="alert">{t('cus.email_taken')}</p>
-  {:else if work.problem?.pointer?.startsWith('/emails/')}
-    <p class="note bad" role="alert">{t('form.email.wrong')}</p>
-  {:else if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+  {#snippet refusal(problem)}
+    {#if problem.status === 412}
+      <div class="note warn" role="alert">
+        <p>{t('cus.stale')}</p>
+        {#each changedFields(before, latest) as field (field)}
+          {@const value = latest[field]}
+          <p><strong>{t(`cus.field.${field}`)}:</strong> {value === true ? t('yes') : value || '–'}</p>
+        {/each}
+      </div>
+    {:else if problem.reason === 'email-of-other-customer'}
+      <p class="note bad" role="alert">{t('cus.email_taken')}</p>
+    {:else if problem.pointer?.startsWith('/emails/')}
+      <p class="note bad" role="alert">{t('form.email.wrong')}</p>
+    {:else}<Refusal {problem} />{/if}
+  {/snippet}
+</ActionDialog>
 
 <style>
   .short {

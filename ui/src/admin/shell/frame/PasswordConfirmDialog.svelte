@@ -2,49 +2,44 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { client, given } from '$lib/api/client';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { who } from '$admin/shared/session/session.svelte';
   import type { Purpose } from '$admin/shared/session/password-confirmation.svelte';
   import { t } from 'texts:admin-frame';
 
   let { purpose, onanswer }: { purpose: Purpose; onanswer: (token?: string) => void } = $props();
-  const work = new Work();
   let password = $state('');
+  let isWrong = $state(false);
   let isOpen = true;
   onDestroy(() => (isOpen = false));
 
-  const confirm = () =>
-    work.do(async () => {
-      const { token } = await given(client.POST('/api/v1/account/confirmation', { body: { password } }));
-      if (isOpen) onanswer(token);
-    });
+  async function confirm(): Promise<void> {
+    const request = client.POST('/api/v1/account/confirmation', { body: { password } });
+    isWrong = (await request).response.status === 422;
+    const { token } = await given(request);
+    if (isOpen) onanswer(token);
+  }
 </script>
 
 <svelte:window onpopstate={() => onanswer()} />
 
-<Confirm
+<ActionDialog
   titleId="password-title"
   title={t('password.title')}
   does={t(purpose === 'download' ? 'password.download.do' : 'password.do')}
-  busy={work.busy}
-  onyes={confirm}
+  run={confirm}
   onno={() => onanswer()}
 >
   <p>{t(purpose === 'download' ? 'password.download.more' : 'password.more')}</p>
   <input hidden readonly autocomplete="username" value={who()} />
   <label class="field">
     <span>{t('password.label')}</span>
-    <input
-      type="password"
-      autocomplete="current-password"
-      required
-      aria-invalid={work.problem?.status === 422}
-      bind:value={password}
-    />
+    <input type="password" autocomplete="current-password" required aria-invalid={isWrong} bind:value={password} />
   </label>
-  {#if work.problem?.status === 422}<p class="bad" role="alert">{t('password.wrong')}</p>
-  {:else if work.problem?.status === 429}<p class="bad" role="alert">{t('password.wait')}</p>
-  {:else if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+  {#snippet refusal(problem)}
+    {#if problem.status === 422}<p class="bad" role="alert">{t('password.wrong')}</p>
+    {:else if problem.status === 429}<p class="bad" role="alert">{t('password.wait')}</p>
+    {:else}<Refusal {problem} />{/if}
+  {/snippet}
+</ActionDialog>

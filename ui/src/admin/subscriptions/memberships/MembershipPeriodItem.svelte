@@ -6,7 +6,7 @@
   import Filled from '$lib/components/Filled.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { calendarDay } from '$admin/kit/money/format';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import CustomerChooseDialog from '$admin/shared/customers/CustomerChooseDialog.svelte';
   import { printer, printOut } from '$admin/shared/printing/printer.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
@@ -57,7 +57,6 @@
 {#snippet action(text: Parameters<typeof t>[0], onclick: () => unknown)}
   <button type="button" disabled={work.busy} {onclick}>{t(text)}</button>
 {/snippet}
-{#snippet refusal()}{#if work.problem}<Refusal problem={work.problem} />{/if}{/snippet}
 
 <div class="period" data-membership={is}>
   <div class="row">
@@ -97,37 +96,28 @@
       <span role="status">{isSent ? t('mem.card.sent') : ''}</span>
     </div>
   {/if}
-  {#if !asks}{@render refusal()}{/if}
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
 </div>
 {#if asks === 'day'}
-  <Confirm
-    title={t('mem.day')}
-    does={t('mem.day.do')}
-    busy={work.busy}
-    onyes={() => work.do(() => change({ valid_until: day }))}
-    onno={close}
-  >
+  <ActionDialog title={t('mem.day')} does={t('mem.day.do')} run={() => change({ valid_until: day })} onno={close}>
     <label class="field">
       <span>{t('mem.last_day')}</span>
       <input type="date" required min={starts} max="9999-12-31" bind:value={day} />
       <span class="hint">{t('mem.day.hint', { day: calendarDay(until ?? '') })}</span>
     </label>
     {#if membership.renewed}<p>{t('mem.moves')}</p>{/if}
-    {@render refusal()}
-  </Confirm>
+  </ActionDialog>
 {:else if asks === 'end'}
-  <Confirm
+  <ActionDialog
     title={t('mem.end.sure', { name: membership.scheme_name })}
     does={t('mem.end.do')}
     grave
-    busy={work.busy}
-    onyes={() => work.do(() => change({ ended: true }))}
+    run={() => change({ ended: true })}
     onno={close}
   >
     <p>{t('mem.end.more')}{order ? ` ${t('mem.end.paid')}` : ''}</p>
     <MembershipEndNotice {id} />
-    {@render refusal()}
-  </Confirm>
+  </ActionDialog>
 {:else if asks === 'member'}
   <CustomerChooseDialog
     title={t('mem.activate')}

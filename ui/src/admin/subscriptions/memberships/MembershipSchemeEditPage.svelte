@@ -12,6 +12,8 @@
   import Head from '$admin/shared/navigation/Head.svelte';
   import Field from '$admin/kit/Field.svelte';
   import { MEMBERSHIP_MONTHS_MAX, PLACES_PER_ORDER_MAX } from '$admin/kit/limits';
+  import Loaded from '$admin/kit/Loaded.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { currencies, houseCurrency } from '$admin/shared/books/currencies';
   import { Catalogue } from '$admin/catalogue/promo-codes/catalogue.svelte';
@@ -41,8 +43,11 @@
     showsFaults = isUnratedScheme(scheme);
     return draftOf(scheme, currency);
   }
-  const load = () => work.do(async () => ([draft] = await Promise.all([read(), catalogue.load()])));
-  void load();
+  const saved = Query.of(() => Promise.all([read(), catalogue.load()]), { onvalue: ([found]) => (draft = found) });
+  function reload(): void {
+    work.problem = undefined;
+    void saved.reload();
+  }
 
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
@@ -63,14 +68,17 @@
 </script>
 
 <Head title={isNew ? t('mem.new') : savedName || '…'} back={{ href: '/admin/memberships', name: t('mem.memberships') }}>
-  <button class="button main" form="scheme" disabled={work.busy || !draft}>{shared('books.save')}</button>
+  <button class="button main" form="scheme" disabled={work.busy || saved.isLoading || !draft}>
+    {shared('books.save')}
+  </button>
 </Head>
 {#if work.problem?.code === 'precondition-failed'}
   <div class="note warn row" role="alert">
     <p>{t('mem.changed')}</p>
-    <button class="button push" type="button" onclick={load}>{t('setup.changed.load')}</button>
+    <button class="button push" type="button" onclick={reload}>{t('setup.changed.load')}</button>
   </div>
-{:else if work.problem}<Refusal problem={work.problem} retry={draft ? undefined : load} />{/if}
+{:else if work.problem}<Refusal problem={work.problem} />{/if}
+<Loaded of={saved} />
 {#if draft}
   {@const { currency, discount, excluded } = draft}
   <form class="cols" id="scheme" novalidate bind:this={form} onsubmit={save}>
@@ -204,7 +212,7 @@
       {/if}
     </div>
   </form>
-{:else if !work.problem}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
+{/if}
 
 <style>
   .slip,

@@ -6,17 +6,17 @@
   import { isUnratedScheme } from '$admin/catalogue/extras/missing-vat-rate';
   import Head from '$admin/shared/navigation/Head.svelte';
   import ListExportButton from '$admin/imports/lists/ListExportButton.svelte';
+  import Loaded from '$admin/kit/Loaded.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization } from '$admin/shared/session/session.svelte';
   import { benefitsOf, termsOf } from './benefit-text';
-  import { readSchemes, type Scheme } from '$admin/shared/subscriptions/read-memberships';
+  import { readSchemes } from '$admin/shared/subscriptions/read-memberships';
   import { t } from 'texts:admin-memberships';
 
-  const [work, saving] = [new Work(), new Work()];
+  const saving = new Work();
   const joinUrl = `${location.origin}/join?of=${organization()}`;
-  let schemes: Scheme[] | undefined = $state.raw();
-  const load = () => work.do(async () => (schemes = await readSchemes()));
-  void load();
+  const all = Query.of(readSchemes);
 
   const countOf = async (query: Record<string, string>) =>
     (await given(client.GET('/api/v1/customer-counts', { params: { query } }))).customers;
@@ -34,53 +34,56 @@
   <a class="button main" href="/admin/memberships/new">{t('mem.new')}</a>
 </Head>
 {#if saving.problem}<Refusal problem={saving.problem} />{/if}
-{#if work.problem}<Refusal problem={work.problem} retry={load} />
-{:else if schemes?.length}
-  <div class="stack">
-    {#each schemes as scheme (scheme.id)}
-      <section class="slip stack" data-scheme={scheme.name}>
-        <div class="row">
-          <h2>{scheme.name}</h2>
-          {#if scheme.price && !scheme.offered}<span class="tag">{t('mem.off')}</span>{/if}
-          {#if isUnratedScheme(scheme)}<span class="tag warn">{t('mem.vat.none')}</span>{/if}
-          <span class="dim">{termsOf(scheme)}</span>
-          <span class="row push">
-            <a
-              class="button"
-              href="/admin/memberships/{scheme.id}?view=import"
-              aria-label="{t('mem.import')}: {scheme.name}"
-            >
-              {t('mem.import')}
-            </a>
-            <ListExportButton
-              path="/api/v1/membership-schemes/{scheme.id}/members.csv"
-              label={t('mem.export')}
-              aria-label="{t('mem.export')}: {scheme.name}"
-              work={saving}
-            />
-            <a class="button" href="/admin/memberships/{scheme.id}" aria-label="{t('mem.edit')}: {scheme.name}">
-              {t('mem.edit')}
-            </a>
-          </span>
-        </div>
-        <p>{benefitsOf(scheme)}</p>
-        <p class="row">
-          {@render count('mem.count', { scheme: scheme.id })}
-          {@render count('mem.count.lapsing', { scheme: scheme.id, lapsing_days: String(LAPSING_DAYS) })}
-        </p>
-      </section>
-    {/each}
-    {#if schemes.some(({ price, offered }) => price && offered)}
-      <p>{t('mem.join')} <a href={joinUrl} target="_blank" data-join-link>{joinUrl}</a></p>
+<Loaded of={all}>
+  {#snippet children(schemes)}
+    {#if schemes.length}
+      <div class="stack">
+        {#each schemes as scheme (scheme.id)}
+          <section class="slip stack" data-scheme={scheme.name}>
+            <div class="row">
+              <h2>{scheme.name}</h2>
+              {#if scheme.price && !scheme.offered}<span class="tag">{t('mem.off')}</span>{/if}
+              {#if isUnratedScheme(scheme)}<span class="tag warn">{t('mem.vat.none')}</span>{/if}
+              <span class="dim">{termsOf(scheme)}</span>
+              <span class="row push">
+                <a
+                  class="button"
+                  href="/admin/memberships/{scheme.id}?view=import"
+                  aria-label="{t('mem.import')}: {scheme.name}"
+                >
+                  {t('mem.import')}
+                </a>
+                <ListExportButton
+                  path="/api/v1/membership-schemes/{scheme.id}/members.csv"
+                  label={t('mem.export')}
+                  aria-label="{t('mem.export')}: {scheme.name}"
+                  work={saving}
+                />
+                <a class="button" href="/admin/memberships/{scheme.id}" aria-label="{t('mem.edit')}: {scheme.name}">
+                  {t('mem.edit')}
+                </a>
+              </span>
+            </div>
+            <p>{benefitsOf(scheme)}</p>
+            <p class="row">
+              {@render count('mem.count', { scheme: scheme.id })}
+              {@render count('mem.count.lapsing', { scheme: scheme.id, lapsing_days: String(LAPSING_DAYS) })}
+            </p>
+          </section>
+        {/each}
+        {#if schemes.some(({ price, offered }) => price && offered)}
+          <p>{t('mem.join')} <a href={joinUrl} target="_blank" data-join-link>{joinUrl}</a></p>
+        {/if}
+        <p class="dim">{t('mem.presales')}</p>
+      </div>
+    {:else}
+      <div class="card empty">
+        <h2>{t('mem.none')}</h2>
+        <p>{t('mem.none.more')}</p>
+      </div>
     {/if}
-    <p class="dim">{t('mem.presales')}</p>
-  </div>
-{:else if schemes}
-  <div class="card empty">
-    <h2>{t('mem.none')}</h2>
-    <p>{t('mem.none.more')}</p>
-  </div>
-{:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
+  {/snippet}
+</Loaded>
 
 <style>
   section {

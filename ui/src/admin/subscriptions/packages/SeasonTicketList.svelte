@@ -3,7 +3,7 @@
   import { client, given } from '$lib/api/client';
   import Exact from '$lib/components/Exact.svelte';
   import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { Query } from '$admin/kit/query.svelte';
   import { OVER_MS } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
@@ -32,23 +32,22 @@
   let showsAll = $state(false);
 
   const print = (ticket: SeasonTicket) => work.do(() => saveCard(ticket));
-  function send(question: Question): Promise<unknown> {
-    const params = { path: { season_ticket: question.ticket.id } };
-    if (question.kind === 'back')
-      return given(
-        client.DELETE('/api/v1/tickets/{ticket}/transfer', { params: { path: { ticket: question.evening.ticket } } }),
-      );
-    if (question.kind === 'card') return given(client.POST('/api/v1/season-tickets/{season_ticket}/card', { params }));
-    return given(client.PATCH('/api/v1/season-tickets/{season_ticket}', { params, body: { state: question.kind } }));
-  }
-  async function confirm(question: Question): Promise<void> {
-    done = '';
-    await work.do(() => send(question));
-    asks = undefined;
-    if (!work.problem) {
-      done = t(`subs.done.${question.kind}`);
-      if (question.kind === 'card') await print(question.ticket);
+  function send(question: Question, headers: Record<string, string>): Promise<unknown> {
+    if (question.kind === 'back') {
+      const params = { path: { ticket: question.evening.ticket } };
+      return given(client.DELETE('/api/v1/tickets/{ticket}/transfer', { params, headers }));
     }
+    const request = { params: { path: { season_ticket: question.ticket.id } }, headers };
+    if (question.kind === 'card') return given(client.POST('/api/v1/season-tickets/{season_ticket}/card', request));
+    return given(
+      client.PATCH('/api/v1/season-tickets/{season_ticket}', { ...request, body: { state: question.kind } }),
+    );
+  }
+  async function confirm(question: Question, headers: Record<string, string>): Promise<void> {
+    [done, work.problem] = ['', undefined];
+    await send(question, headers);
+    [asks, done] = [undefined, t(`subs.done.${question.kind}`)];
+    if (question.kind === 'card') await print(question.ticket);
     await onchange();
   }
 </script>
@@ -132,12 +131,12 @@
 {#if asks}
   {@const question = asks}
   {@const { kind, ticket } = question}
-  <Confirm
+  <ActionDialog
     title={t(`subs.sure.${kind}`)}
     does={t(`subs.do.${kind}`)}
     grave={kind === 'ended'}
-    busy={work.busy}
-    onyes={() => confirm(question)}
+    run={(headers) => confirm(question, headers)}
+    onrefused={onchange}
     onno={() => (asks = undefined)}
   >
     <p>
@@ -149,7 +148,7 @@
     <p>
       {t(`subs.sure.${kind}.more`, { name: question.kind === 'back' ? (question.evening.holder?.name ?? '') : '' })}
     </p>
-  </Confirm>
+  </ActionDialog>
 {/if}
 
 <style>

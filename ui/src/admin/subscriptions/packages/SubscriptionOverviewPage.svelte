@@ -1,6 +1,5 @@
 <!-- One subscription: its figures, its subscribers on the plan or as a list, and opening or closing its sales. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { client, given } from '$lib/api/client';
   import { locale, money, sum } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
@@ -8,12 +7,13 @@
   import { go, here } from '$lib/navigation/router.svelte';
   import { includedDates } from '$domain/subscriptions/offer';
   import ArchiveGapNotice from '$admin/shared/archive/ArchiveGapNotice.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { dateTime } from '$admin/kit/time/days';
   import { offersOf, sumOf } from '$admin/shared/desk/basket';
   import Head from '$admin/shared/navigation/Head.svelte';
   import ListExportButton from '$admin/imports/lists/ListExportButton.svelte';
   import PresaleSummary from '$admin/catalogue/presales/PresaleSummary.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
   import PackageShowtimeList from './PackageShowtimeList.svelte';
@@ -27,7 +27,6 @@
     pathOf,
     priceName,
     readSeasonTickets,
-    type SeasonTicket,
     spanOf,
     type Subscription,
   } from '$admin/shared/subscriptions/subscription';
@@ -38,9 +37,10 @@
   // The frame creates the page again for each subscription.
   // svelte-ignore state_referenced_locally
   const live = new LiveSubscription(id);
-  const [loading, work] = [new Work(), new Work()];
+  const work = new Work();
   const back = may('manage') ? { href: '/admin/subscriptions', name: t('nav.packages') } : undefined;
-  let tickets: SeasonTicket[] | undefined = $state.raw();
+  const sold = Query.of(() => readSeasonTickets({ package: id }));
+  const tickets = $derived(sold.value);
   let asks: 'on_sale' | 'closed' | 'delete' | undefined = $state();
 
   const { subscription, house } = $derived(live);
@@ -57,17 +57,11 @@
   const count = (n: number | undefined) => n?.toLocaleString(locale()) ?? '–';
   const at = (when: string) => dateTime(when, subscription?.dates[0]?.zone ?? 'UTC');
 
-  const load = () => loading.do(async () => (tickets = await readSeasonTickets({ package: id })));
-  onMount(load);
-
   async function confirm(): Promise<void> {
-    const state = asks;
-    await work.do(async () => {
-      if (state === 'delete') {
-        await given(client.DELETE('/api/v1/packages/{package}', pathOf(id)));
-        go('/admin/subscriptions', true);
-      } else live.subscription = await changeSubscription(id, { state });
-    });
+    if (asks === 'delete') {
+      await given(client.DELETE('/api/v1/packages/{package}', pathOf(id)));
+      go('/admin/subscriptions', true);
+    } else live.subscription = await changeSubscription(id, { state: asks });
     asks = undefined;
   }
   const exchangesOf = ({ exchanges: rule, prices: [first] }: Subscription): string =>
@@ -196,12 +190,11 @@
     </div>
   </div>
   {#if asks}
-    <Confirm
+    <ActionDialog
       title={t(`subs.sure.${asks}`, { name })}
       does={t(`subs.do.${asks}`)}
       grave={asks === 'delete'}
-      busy={work.busy}
-      onyes={confirm}
+      run={confirm}
       onno={() => (asks = undefined)}
     >
       <p>
@@ -209,11 +202,11 @@
           ? t('subs.sure.later', { when: at(from) })
           : t(`subs.sure.${asks}.more`)}
       </p>
-    </Confirm>
+    </ActionDialog>
   {/if}
-{:else if loading.problem || (live.problem && !subscription)}
+{:else if sold.problem || (live.problem && !subscription)}
   <Head title={t('nav.packages')} />
-  <Refusal problem={loading.problem ?? live.problem!} retry={() => location.reload()} />
+  <Refusal problem={sold.problem ?? live.problem!} retry={() => location.reload()} />
 {:else}<div class="skeleton" aria-hidden="true">
     <div></div>
     <div></div>

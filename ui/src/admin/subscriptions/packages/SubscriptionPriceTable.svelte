@@ -4,6 +4,7 @@
   import { money, percent } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import { amountOf } from '$admin/kit/money/amounts';
+  import DataTable from '$admin/kit/DataTable.svelte';
   import { type Form, keyOf, type Row, singleSum } from './subscription-form';
   import { priceName, type Subscription } from '$admin/shared/subscriptions/subscription';
   import { t } from 'texts:admin-subscriptions';
@@ -26,54 +27,51 @@
     <span class="dim">{t('subs.prices.hint')}</span>
   </header>
   {#if rows.length}
-    <div class="table-scroll">
-      <table class="list-table cards">
-        <thead>
-          <tr>
-            <th scope="col">{t('subs.band')}</th>
-            <th scope="col" class="n">{t('subs.price')} ({currency})</th>
-            {#if hasPassed}<th scope="col" class="n">{t('subs.price.now')}</th>{/if}
-            <th scope="col" class="n">{t('subs.single')}</th>
-            <th scope="col" class="n">{t('subs.saving')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {#each rows as row (row.key)}
-            {@const text = form.prices[row.key] ?? ''}
-            {@const name = priceName({
-              tier_name: row.band.name,
-              ticket_type_name: row.name || (row.isOwn ? '…' : ''),
-            })}
-            {@const known = preview?.prices.find(({ tier, ticket_type }) => keyOf(tier, ticket_type) === row.key)}
-            {@const single = known?.single_price.amount ?? singleSum(dates, row)}
-            {@const saving = known && known.single_price.amount - known.current_price.amount}
-            <tr data-price>
-              <th scope="row" class="whole">{name}</th>
-              <td class="n">
-                <input
-                  class="input"
-                  inputmode="decimal"
-                  autocomplete="off"
-                  aria-label="{t('subs.price')}: {name}"
-                  placeholder={t('subs.price.none')}
-                  aria-invalid={!!text.trim() && amountOf(text, currency) === undefined}
-                  bind:value={form.prices[row.key]}
-                />
-              </td>
-              {#if hasPassed}<td class="n" data-name={t('subs.price.now')}>
-                  <Exact text={show(known?.current_price.amount)} />
-                </td>{/if}
-              <td class="n" data-name={t('subs.single')}><Exact text={show(single)} /></td>
-              <td class="n" data-name={t('subs.saving')}>
-                {#if saving === undefined || !single}–
-                {:else if saving < 0}<span class="tag warn">{t('subs.dearer')}</span>
-                {:else}<Exact text="{show(saving)} ({percent(saving / single)})" />{/if}
-              </td>
-            </tr>
-          {/each}
-        </tbody>
-      </table>
-    </div>
+    <DataTable
+      columns={[
+        t('subs.band'),
+        { name: `${t('subs.price')} (${currency})`, class: 'n' },
+        ...(hasPassed ? [{ name: t('subs.price.now'), class: 'n' }] : []),
+        { name: t('subs.single'), class: 'n' },
+        { name: t('subs.saving'), class: 'n' },
+      ]}
+      {rows}
+      key={({ key }) => key}
+    >
+      {#snippet row(line)}
+        {@const text = form.prices[line.key] ?? ''}
+        {@const name = priceName({
+          tier_name: line.band.name,
+          ticket_type_name: line.name || (line.isOwn ? '…' : ''),
+        })}
+        {@const known = preview?.prices.find(({ tier, ticket_type }) => keyOf(tier, ticket_type) === line.key)}
+        {@const single = known?.single_price.amount ?? singleSum(dates, line)}
+        {@const saving = known && known.single_price.amount - known.current_price.amount}
+        <tr data-price>
+          <th scope="row" class="whole">{name}</th>
+          <td class="n">
+            <input
+              class="input"
+              inputmode="decimal"
+              autocomplete="off"
+              aria-label="{t('subs.price')}: {name}"
+              placeholder={t('subs.price.none')}
+              aria-invalid={!!text.trim() && amountOf(text, currency) === undefined}
+              bind:value={form.prices[line.key]}
+            />
+          </td>
+          {#if hasPassed}<td class="n" data-name={t('subs.price.now')}>
+              <Exact text={show(known?.current_price.amount)} />
+            </td>{/if}
+          <td class="n" data-name={t('subs.single')}><Exact text={show(single)} /></td>
+          <td class="n" data-name={t('subs.saving')}>
+            {#if saving === undefined || !single}–
+            {:else if saving < 0}<span class="tag warn">{t('subs.dearer')}</span>
+            {:else}<Exact text="{show(saving)} ({percent(saving / single)})" />{/if}
+          </td>
+        </tr>
+      {/snippet}
+    </DataTable>
     <footer class="stack">
       <p class="small dim">{t('subs.saving.hint')}</p>
       {#each form.ownTypes as type (type.id)}

@@ -3,12 +3,10 @@
   import { untrack } from 'svelte';
   import { client, given } from '$lib/api/client';
   import { cluster } from '$lib/api/clock';
-  import { Work } from '$lib/components/work.svelte';
   import { includedDates } from '$domain/subscriptions/offer';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { Query } from '$admin/kit/query.svelte';
   import { logGapOf, readSearch } from '$admin/shared/lost-sales/sales';
-  import Refusal from '$admin/kit/Refusal.svelte';
   import { changeSubscription, type Subscription } from '$admin/shared/subscriptions/subscription';
   import { momentOf, wallOf } from '$admin/kit/time/wall';
   import { bodyOf, type Fault, faultOf, formOf, OFFER_DAYS } from './deadlines';
@@ -25,7 +23,6 @@
     onno: () => void;
   };
   let { subscription, renewal, zone, ondone, onno }: Props = $props();
-  const work = new Work();
   const saved = untrack(() => ({
     ...renewal,
     new_subscribers_from: subscription.on_sale_from ?? undefined,
@@ -49,15 +46,14 @@
   const search = new Query(() => saved.paused || undefined, readSearch);
   const isDue = $derived(Date.parse(bodyOf(form, saved, zone).answer_by) <= cluster.now());
 
-  const save = () =>
-    work.do(async () => {
-      const on_sale_from = momentOf(form.newFrom, zone) || null;
-      if (isOpening) await changeSubscription(subscription.id, { state: 'on_sale', on_sale_from });
-      await setDeadlines(subscription.id, bodyOf(form, saved, zone));
-      if (!isOpening && form.newFrom !== wallOf(saved.new_subscribers_from ?? '', zone))
-        await changeSubscription(subscription.id, { on_sale_from });
-      await ondone(setsSingles ? form.newFrom : undefined);
-    });
+  async function save(): Promise<void> {
+    const on_sale_from = momentOf(form.newFrom, zone) || null;
+    if (isOpening) await changeSubscription(subscription.id, { state: 'on_sale', on_sale_from });
+    await setDeadlines(subscription.id, bodyOf(form, saved, zone));
+    if (!isOpening && form.newFrom !== wallOf(saved.new_subscribers_from ?? '', zone))
+      await changeSubscription(subscription.id, { on_sale_from });
+    await ondone(setsSingles ? form.newFrom : undefined);
+  }
 </script>
 
 {#snippet moment(field: Fault['field'], hint: string)}
@@ -78,12 +74,11 @@
   </label>
 {/snippet}
 
-<Confirm
+<ActionDialog
   title={t(isOpening ? 'renew.open' : saved.paused ? 'renew.on_hold.confirm' : 'renew.deadlines')}
   does={t(isOpening ? 'renew.open.do' : saved.paused ? 'renew.on_hold.confirm' : 'renew.deadlines.do')}
   ready={!fault}
-  busy={work.busy}
-  onyes={save}
+  run={save}
   {onno}
 >
   {#if saved.paused}
@@ -124,5 +119,4 @@
       <p>{t('renew.open.final')}</p>
     </div>
   {/if}
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>

@@ -8,7 +8,7 @@
   import { includedDates } from '$domain/subscriptions/offer';
   import { type Form, newForm } from '$admin/catalogue/showtime-changes/change-form';
   import ShowtimeChangeDialog from '$admin/catalogue/showtime-changes/ShowtimeChangeDialog.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import { every } from '$admin/shared/showtimes/programme';
   import ListExportButton from '$admin/imports/lists/ListExportButton.svelte';
@@ -73,10 +73,6 @@
     await live.reload();
     asks = unseated = singles = undefined;
     if (singlesFrom !== undefined) await askSingles(singlesFrom);
-  }
-  async function discard(): Promise<void> {
-    await work.do(() => discardRenewal(id));
-    await done();
   }
 </script>
 
@@ -258,18 +254,18 @@
     onno={() => (asks = undefined)}
   />
 {:else if asks === 'discard'}
-  <Confirm
+  <ActionDialog
     title={t('renew.discard.sure')}
     does={t('renew.discard')}
     grave
-    busy={work.busy}
-    onyes={discard}
+    run={() => discardRenewal(id).then(() => done())}
+    onrefused={live.reload}
     onno={() => (asks = undefined)}
   >
     {@const released = paidElsewhere ? countOf(renewal, 'undecided').rights : all.rights}
     <p>{paidElsewhere && !released ? t('renew.discard.none') : t('renew.discard.more', { n: released })}</p>
     {#if paidElsewhere}<p>{t('renew.discard.paid')}</p>{/if}
-  </Confirm>
+  </ActionDialog>
 {/if}
 
 <style>

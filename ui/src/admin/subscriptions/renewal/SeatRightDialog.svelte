@@ -6,7 +6,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import ReplaceLinkButton from '$admin/shared/customers/ReplaceLinkButton.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
@@ -73,15 +73,12 @@
     void live.reload();
     await back();
   }
-  async function confirm(question: Question): Promise<void> {
-    said = '';
-    const { id } = right;
-    await work.do(async () => {
-      await (question === 'bring_back' ? offer(id) : answer(id, question === 'leave' ? 'end' : question));
-      await changed();
-    });
-    if (work.problem) await back();
-    else if (question === 'leave') sheet.close();
+  async function confirm(question: Question, headers: Record<string, string>): Promise<void> {
+    [said, work.problem] = ['', undefined];
+    if (question === 'bring_back') await offer(right.id, {}, headers);
+    else await answer(right.id, { decision: question === 'leave' ? 'end' : question }, headers);
+    await changed();
+    if (question === 'leave') sheet.close();
   }
 </script>
 
@@ -203,12 +200,11 @@
     />{/if}
 {:else if asks}
   {@const question = asks}
-  <Confirm
+  <ActionDialog
     title={t(`renew.sure.${question}`, { name: right.name })}
     does={t(`renew.do.${question}`)}
     grave={question === 'end' || question === 'leave'}
-    busy={work.busy}
-    onyes={() => confirm(question)}
+    run={(headers) => confirm(question, headers)}
     onno={back}
   >
     <p>
@@ -226,7 +222,7 @@
           days: renewal.offer_days ?? 0,
         })}{/if}
     </p>
-  </Confirm>
+  </ActionDialog>
 {/if}
 
 <style>

@@ -1,8 +1,6 @@
 <!-- Offers a subscriber, or somebody on the waitlist, seats that staff choose. -->
 <script lang="ts">
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import SubscriptionSeatPicker from './SubscriptionSeatPicker.svelte';
   import { howOffered, obstacleOf } from './seat-right-text';
   import { offer, type Renewal, type Right, seatsOf } from './renewal';
@@ -14,22 +12,20 @@
     ondone,
     onno,
   }: { right: Right; renewal: Renewal; ondone: () => Promise<void>; onno: () => void } = $props();
-  const work = new Work();
   let chosen: string[] = $state([]);
   const count = $derived(right.seats.length || (right.wanted?.quantity ?? right.former?.length ?? 1));
 </script>
 
-<Confirm
+<ActionDialog
   title={t('renew.reseat.title', { name: right.name })}
   titleId="reseat-title"
   does={t('renew.reseat.do')}
   ready={chosen.length === count}
-  busy={work.busy}
-  onyes={() => work.do(() => offer(right.id, { places: chosen }).then(ondone))}
+  request={chosen}
+  run={(headers) => offer(right.id, { places: chosen }, headers).then(ondone)}
   {onno}
 >
   {#if seatsOf(right)}<p>{t('renew.now', { seats: seatsOf(right) })} {obstacleOf(right)}</p>{/if}
   <SubscriptionSeatPicker subscription={right.package} {count} bind:chosen />
   <p class="dim">{howOffered(right, renewal)}</p>
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>

@@ -2,9 +2,7 @@
 <script lang="ts">
   import { money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
-  import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
-  import Refusal from '$admin/kit/Refusal.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { howOffered } from './seat-right-text';
   import { faultOf, membersOf, offerOf, type Price, typeOf } from './party';
   import { offer, type Renewal, type Right } from './renewal';
@@ -12,7 +10,6 @@
 
   type Props = { right: Right; renewal: Renewal; prices: Price[]; ondone: () => Promise<void>; onno: () => void };
   let { right, renewal, prices, ondone, onno }: Props = $props();
-  const work = new Work();
   // The renewal is read again and again, which must not reset the form.
   // svelte-ignore state_referenced_locally
   const before = membersOf(right.seats, prices);
@@ -21,13 +18,13 @@
   const fault = $derived(isChanged ? faultOf(members) : undefined);
 </script>
 
-<Confirm
+<ActionDialog
   title={t('renew.tickets.title', { name: right.name })}
   titleId="tickets-title"
   does={t('renew.tickets.do')}
   ready={isChanged && !fault}
-  busy={work.busy}
-  onyes={() => work.do(() => offer(right.id, offerOf(members)).then(ondone))}
+  request={members}
+  run={(headers) => offer(right.id, offerOf(members), headers).then(ondone)}
   {onno}
 >
   <p>{t('renew.tickets.lead')}</p>
@@ -51,5 +48,4 @@
   {/each}
   {#if fault}<p class="note warn" role="alert">{t(`renew.tickets.${fault}`)}</p>{/if}
   <p class="dim">{howOffered(right, renewal)}</p>
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>

@@ -1,12 +1,10 @@
 <!-- Takes down the seats that a subscriber would rather have, their favourite first. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { Work } from '$lib/components/work.svelte';
   import type { House } from '$domain/seat-map/house';
-  import Confirm from '$admin/kit/Confirm.svelte';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { seatsIn } from '$admin/shared/desk/places';
   import { WISHES_MAX } from '$admin/kit/limits';
-  import Refusal from '$admin/kit/Refusal.svelte';
   import SubscriptionSeatPicker from './SubscriptionSeatPicker.svelte';
   import { answer, type Right, seatsOf, type Wish } from './renewal';
   import { t } from 'texts:admin+admin-renewal';
@@ -14,7 +12,6 @@
   let { right, house, ondone, onno }: { right: Right; house: House; ondone: () => Promise<void>; onno: () => void } =
     $props();
   type Named = Wish & { label: string };
-  const work = new Work();
   let wishes: Named[] = $state.raw(untrack(() => right.wishes ?? []));
   let isExact = $state(false);
   let [tier, section] = $state(['', '']);
@@ -37,24 +34,20 @@
   function add(): void {
     [wishes, tier, section, places] = [all, '', '', []];
   }
-  const save = () =>
-    work.do(async () => {
-      await answer(
-        right.id,
-        'move',
-        all.map(({ places, tier, section }) => (places?.length ? { places } : { tier, section })),
-      );
-      await ondone();
-    });
+  async function save(headers: Record<string, string>): Promise<void> {
+    const wanted = all.map(({ places, tier, section }) => (places?.length ? { places } : { tier, section }));
+    await answer(right.id, { decision: 'move', wishes: wanted }, headers);
+    await ondone();
+  }
 </script>
 
-<Confirm
+<ActionDialog
   title={t('renew.wishes.title', { name: right.name })}
   titleId="wishes-title"
   does={t('renew.wishes.do', { n: all.length })}
   ready={all.length > 0}
-  busy={work.busy}
-  onyes={save}
+  request={all}
+  run={save}
   {onno}
 >
   <p>{t('renew.now', { seats: seatsOf(right) })} {t('renew.wishes.lead')}</p>
@@ -113,5 +106,4 @@
         {t('renew.wishes.add')}
       </button>{/if}
   {/if}
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>

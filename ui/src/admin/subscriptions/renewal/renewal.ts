@@ -13,6 +13,7 @@ export type Right = Schemas['SeatRight'];
 export type Wish = Schemas['NewWish'];
 export type Outcome = Schemas['RolloverOutcome'];
 export type Swaps = Schemas['SwapRound'];
+type Answer = { decision: Schemas['RightDecision']; wishes?: Wish[] };
 type Seats = Right['seats'];
 
 const rightPath = (id: string) => ({ params: { path: { right: id } } });
@@ -41,10 +42,10 @@ export const readRight = (id: string): Promise<Right> =>
   given(client.GET('/api/v1/seat-rights/{right}', rightPath(id)));
 export const holdRight = (id: string): Promise<Schemas['Hold']> =>
   given(client.POST('/api/v1/seat-rights/{right}/holds', rightPath(id)));
-export const answer = (id: string, decision: Schemas['RightDecision'], wishes?: Wish[]): Promise<Right> =>
-  given(client.POST('/api/v1/seat-rights/{right}/answer', { ...rightPath(id), body: { decision, wishes } }));
-export const offer = (id: string, body: Schemas['RightOffer'] = {}): Promise<Right> =>
-  given(client.POST('/api/v1/seat-rights/{right}/offer', { ...rightPath(id), body }));
+export const answer = (id: string, body: Answer, headers: Record<string, string>): Promise<Right> =>
+  given(client.POST('/api/v1/seat-rights/{right}/answer', { ...rightPath(id), headers, body }));
+export const offer = (id: string, body: Schemas['RightOffer'], headers: Record<string, string>): Promise<Right> =>
+  given(client.POST('/api/v1/seat-rights/{right}/offer', { ...rightPath(id), headers, body }));
 
 /** Without a query, these are the letters to everybody who has no e-mail address. */
 export const saveLetters = (id: string, name: string, query = ''): Promise<void> =>
