@@ -22,7 +22,6 @@ pub const MESSAGES: u32 = 3;
 /// The reason for a rejection is recorded as a value instead of a sentence.
 pub const REASONS: u32 = 4;
 pub const BRIEFINGS: u32 = 4;
-pub const INTERVALS: u32 = 4;
 /// The ledger, tills, gift vouchers, invoices and reservations.
 pub const BOOKS: u32 = 5;
 /// Paying by bank transfer, and buying or paying with gift vouchers online.
@@ -38,8 +37,6 @@ pub const ADDED_FIELDS: u32 = 9;
 pub const CORRECTIONS: u32 = 9;
 /// The leader records when a mail server or gateway accepts no messages.
 pub const SENDING_PAUSES: u32 = 9;
-/// An invitation can make its recipient an operator.
-pub const OPERATOR_INVITATIONS: u32 = 9;
 /// Owners get an e-mail when the IBAN changes.
 pub const IBAN_NOTICES: u32 = 9;
 /// Cluster time can be set forward and back.
@@ -48,8 +45,6 @@ pub const SET_TIME: u32 = 9;
 pub const BACKUPS: u32 = 9;
 /// The cluster stores the TLS certificates that it obtains by ACME.
 pub const CERTIFICATES: u32 = 9;
-/// The audit log records the use of a join token.
-pub const JOIN_TOKENS: u32 = 9;
 /// An operator can save a mail server.
 pub const MAIL_SERVER: u32 = 9;
 /// No two orders have the same booking reference.
@@ -62,8 +57,6 @@ pub const SCHEDULE_NOTICES: u32 = 10;
 pub const OUTBOX_ERASURE: u32 = 10;
 /// The places of a hold can be changed in one command.
 pub const HOLD_CHANGES: u32 = 10;
-/// Text messages follow a correction of the buyer's phone number.
-pub const PHONE_CORRECTIONS: u32 = 10;
 /// An amount off the order is given once, however many of its holds have the voucher.
 pub const ORDER_DISCOUNTS: u32 = 10;
 /// Transfers count on the bank's booking day, and a month is compared with the bank and the payment provider.
@@ -98,8 +91,6 @@ pub const CUSTOMERS: u32 = 10;
 pub const EXCHANGES: u32 = 10;
 /// Old records move to the archive, and past showtimes do not count against the quota.
 pub const ARCHIVE: u32 = 10;
-/// A tax stores whether it is VAT or a levy.
-pub const TAX_KINDS: u32 = 11;
 /// A late payment does not take a voucher beyond its limits of uses.
 pub const LATE_VOUCHER_LIMITS: u32 = 11;
 /// Tickets store their terms, and exchanges and reservations keep them.
@@ -122,8 +113,6 @@ pub const REPLACED_INVOICES: u32 = 11;
 pub const EARLY_TRANSFERS: u32 = 11;
 /// An order that awaits a transfer keeps its other showtimes when one is cancelled.
 pub const REDUCED_ORDERS: u32 = 11;
-/// A transfer can be refused if the ticket has a holder already.
-pub const UNLESS_TRANSFERRED: u32 = 11;
 /// A lost order that has one seat twice is not restored.
 pub const LOST_SEATS_ONCE: u32 = 11;
 /// Joining a waitlist just after sales have opened does not pass over those who were waiting.
@@ -158,8 +147,6 @@ pub const MEMBERSHIPS: u32 = 11;
 pub const FRONT_OF_HOUSE: u32 = 11;
 /// An order keeps the campaign whose link led to it.
 pub const CAMPAIGNS: u32 = 11;
-/// A membership scheme stores whether a VAT rate of 0 was chosen.
-pub const CHOSEN_VAT: u32 = 12;
 /// Every companion needs a paid ticket of their own, and a promised price includes no benefit that has ended.
 pub const BENEFIT_CONDITIONS: u32 = 12;
 /// A ticket for a postponed showtime is exchanged without charges, also if there is no choice.
@@ -226,3 +213,7 @@ pub const LOSS_NOTICES: u32 = 13;
 pub const DEADLINE_BEFORE_START: u32 = 13;
 /// A till closes with a difference from the card terminal only if a reason is given.
 pub const CARD_REASONS: u32 = 13;
+/// A promo code needs no other effect than opening a presale.
+pub const PRESALE_ONLY_CODES: u32 = 13;
+/// Replacing a customer's links also reaches archived orders, and takes former addresses off their orders.
+pub const FORMER_ADDRESSES: u32 = 13;

@@ -173,8 +173,10 @@ export const staffRenewal = (demo) => ({
     await dialog.locator('.button.main').click();
     await dialog.waitFor({ state: 'detached' });
     // There are free seats, so she leaves the waitlist with an offer at once.
-    const rights = await house.call('GET', `/seat-rights?package=${page.url().match(/pkg_\w+/)[0]}`);
-    assert.equal(rights.items.find(({ name }) => name === 'Nora Newcomer').state, 'open');
+    await until('she has an offer', async () => {
+      const rights = await house.call('GET', `/seat-rights?package=${page.url().match(/pkg_\w+/)[0]}`);
+      return rights.items.find(({ name }) => name === 'Nora Newcomer')?.state === 'open';
+    });
 
     await page.goto(`${demo.url}/admin/customer/${theo.customer}`);
     await page.locator('[data-rights]').getByText('House 1 7, 8').waitFor();

@@ -250,7 +250,7 @@ pub(crate) fn random_code(prefix: &str) -> Box<str> {
 }
 
 #[utoipa::path(post, path = "/api/v1/vouchers", tag = "Vouchers", summary = "Create a voucher",
-    description = "A voucher can give a discount, unlock hidden ticket types, open a block, or any combination. \
+    description = "A voucher can give a discount, unlock hidden ticket types, open a block or a presale. \
         Without a `code`, it gets a random one of 12 characters. Choose your own only for codes that may become \
         public.", request_body = VoucherBody,
     responses((status = 201, description = "The voucher", body = VoucherJson)))]

@@ -2,7 +2,7 @@
 
 use super::{Customer, CustomerDetails, find, update};
 use crate::command::rejection::Rejection;
-use crate::command::{LinksOf, ReplaceLinks, TransferHeldTicket};
+use crate::command::{LinksOf, ReplaceLinks, TransferHeldTicket, text};
 use crate::finance::refunds;
 use crate::identity::accounts::known_devices;
 use crate::identity::audit::Action;
@@ -11,7 +11,7 @@ use crate::ids::{CustomerId, OrganizationId};
 use crate::messages::sale_alerts;
 use crate::selling::door::{self, Holder};
 use crate::selling::memberships::notices;
-use crate::selling::orders::link;
+use crate::selling::orders::{Buyer, editing, link};
 use crate::selling::packages::renewal::{rights, telling};
 use crate::selling::waitlist::{Entry, joining};
 use crate::state::{Context, State};
@@ -70,6 +70,19 @@ pub(super) fn follow_addresses(state: &mut State, cx: &mut Context, before: &Cus
     }
 }
 
+/// Whoever reads a former address could otherwise still ask for a link to the orders that have it.
+fn drop_former_addresses(state: &mut State, cx: &mut Context, customer: &Customer) {
+    let former = state.former_emails(customer.id);
+    let email = customer.details.emails.first().cloned().unwrap_or_default();
+    let exposed = state
+        .orders_in_memory_of_customer(customer.id)
+        .filter(|order| former.iter().any(|old| text::is_same_address(old, &order.buyer.email)));
+    let corrected = exposed.map(|order| (order.id, Buyer { email: email.clone(), ..order.buyer.clone() }));
+    for (id, buyer) in corrected.collect::<Vec<_>>() {
+        editing::reassign(state, cx, cx.actor, id, None, Some(buyer));
+    }
+}
+
 fn replace_all(state: &mut State, cx: &mut Context, customer: &Customer) {
     for id in state.records_of_customer(customer.id).into_iter().map(|record| record.id).collect::<Vec<_>>() {
         update(state, cx, id, |record| {
@@ -105,6 +118,10 @@ pub(crate) fn replace(state: &mut State, cx: &mut Context, c: &ReplaceLinks) -> 
         }
         LinksOf::Customer(id) => {
             let customer = find(state, c.organization, id)?.clone();
+            if state.follows(rules_version::FORMER_ADDRESSES) {
+                state.require_in_memory(state.archive_keys_of_customer(id))?;
+                drop_former_addresses(state, cx, &customer);
+            }
             replace_all(state, cx, &customer);
         }
     }

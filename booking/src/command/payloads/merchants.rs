@@ -35,7 +35,7 @@ pub enum MerchantChange {
 
 impl MerchantChange {
     /// The rules version that introduced this change.
-    pub fn since(&self) -> u32 {
+    pub(crate) fn since(&self) -> u32 {
         match self {
             Self::SaveKeys { .. } | Self::SetMode(_) | Self::WebhookReceived { .. } | Self::Reseal { .. } => {
                 rules_version::MERCHANTS

@@ -14,11 +14,11 @@ use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::reply::NewVouchers;
 use crate::command::{CreateVouchers, DeleteVoucher, UpdateVoucher, text};
 use crate::ids::{BlockId, EventId, OrganizationId, ShowtimeId, VoucherId};
-use crate::limits;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::quota::QuotaCounter;
 use crate::store::table::{Index, Table, owner};
+use crate::{limits, rules_version};
 
 pub(crate) mod redemption;
 
@@ -131,7 +131,8 @@ impl Voucher {
 
 fn check(state: &State, details: &VoucherDetails, organization: OrganizationId) -> Result<(), Rejection> {
     text::at_most("note", &details.note, limits::NAME_CHARS_MAX)?;
-    if details.discount.is_none() && !details.unlocks && details.block.is_none() {
+    let only_opens_presales = details.discount.is_none() && !details.unlocks && details.block.is_none();
+    if only_opens_presales && !state.follows(rules_version::PRESALE_ONLY_CODES) {
         return Err(Violation::VoucherWithoutEffect.into());
     }
     details.discount.map_or(Ok(()), |(discount, _)| discount.check())?;

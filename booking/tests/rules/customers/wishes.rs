@@ -1,7 +1,9 @@
 //! What customers have said is kept: refusals outlast erasures and imports, and new contact details reach bookings.
 
 use booking::command::CustomerChange::{Consent, Merge};
-use booking::command::{EditCustomerAndBookings, EraseCustomer, ImportCustomers, SetRetention, UndoMerge};
+use booking::command::{
+    EditCustomerAndBookings, EraseCustomer, ImportCustomers, LinksOf, ReplaceLinks, SetRetention, UndoMerge,
+};
 use booking::customers::consent::ConsentState::{Granted, Refused};
 use booking::customers::consent::{Channel, ConsentAnswer, Source};
 use booking::customers::importing::{ImportedCustomer, RowOutcome};
@@ -188,6 +190,18 @@ fn a_persons_new_details_reach_upcoming_orders_of_merged_records_too_and_no_past
     shop.0.now_ms = SHOW_START_MS + DAY_MS;
     edit_with_bookings(&mut shop, id, |details| details.emails = ["later@example.org".into()].into());
     assert_eq!(contact(&shop, own), updated[0]);
+}
+
+#[test]
+fn replacing_a_customers_links_takes_a_former_address_off_past_orders() {
+    let mut shop = Shop::with_rules(RULES_VERSION);
+    let order = shop.sell_with("stranger@example.org", |_| ());
+    let id = shop.customer_of(order).unwrap();
+    shop.0.now_ms = SHOW_START_MS + DAY_MS;
+    edit_with_bookings(&mut shop, id, |details| details.emails = ["ada@example.org".into()].into());
+    assert_eq!(contact(&shop, order), "Ada stranger@example.org -");
+    shop.apply(ReplaceLinks { organization: SHOP, of: LinksOf::Customer(id) }.into_command()).unwrap();
+    assert_eq!(contact(&shop, order), "Ada ada@example.org -");
 }
 
 #[test]

@@ -35,7 +35,7 @@ fn each_group_buys_from_its_own_time() {
     let mut office = BoxOffice::with_friends();
     let ada = member(office.grant("ada", FRIENDS));
     let code =
-        office.add_promo_code("EARLY", |code| (code.discount, code.unlocks, code.max_uses) = (None, true, Some(1)));
+        office.add_promo_code("EARLY", |code| (code.discount, code.unlocks, code.max_uses) = (None, false, Some(1)));
     office.add_promo_code("OTHER", |_| {});
     office.open_early(&[(PresaleGroup::Scheme(FRIENDS), 1), (PresaleGroup::Voucher(code), 2)]);
     let with_code = |office: &mut BoxOffice, code: &str| {

@@ -144,7 +144,7 @@
 {#if work.problem}<Refusal problem={work.problem} retry={ready ? undefined : load} />{/if}
 {#if saved && !dirty}<div class="note good" role="status"><p>{word('vouchers.saved')}</p></div>{/if}
 {#if both}<div class="note warn" role="alert"><h2>{word('vouchers.both')}</h2><p>{word('vouchers.both.more')}{#if both.length}{' '}{word('vouchers.both.mine', { fields: list(both) })}{/if}</p></div>{/if}
-{#if shown && Object.keys(wrong).length}<div class="note bad" role="alert"><p>{word(wrong.nothing ? 'vouchers.wrong.nothing' : 'vouchers.wrong')}</p></div>{/if}
+{#if shown && Object.keys(wrong).length}<div class="note bad" role="alert"><p>{word('vouchers.wrong')}</p></div>{/if}
 {#if voucher?.ended}<div class="note"><p>{word('vouchers.ended.more')}</p></div>{/if}
 {#if ready}
   <div class="cols">

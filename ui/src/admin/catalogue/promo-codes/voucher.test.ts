@@ -30,7 +30,7 @@ test('what is wrong is named by its field', () => {
   expect(wrong({ value: '101' })).toEqual(['value']);
   expect(wrong({ kind: 'amount', value: '0' })).toEqual(['value']);
   expect(wrong({ kind: 'fixed', value: '0' })).toEqual([]);
-  expect(wrong({ kind: 'none' })).toEqual(['nothing']);
+  expect(wrong({ kind: 'none' })).toEqual([]);
   expect(wrong({ kind: 'none', unlocks: true })).toEqual([]);
   expect(wrong({ code: 'Süß' })).toEqual(['code']);
   expect(wrong({ many: true, count: '1001', prefix: 'a b' })).toEqual(['count', 'prefix']);

@@ -43,7 +43,7 @@ export function fieldsOf(moment: string | null | undefined, end: boolean): [stri
 }
 
 /** Which fields are wrong: each has a text `vouchers.wrong.…`. */
-export type Wrong = Partial<Record<'code' | 'count' | 'prefix' | 'value' | 'nothing' | 'uses' | 'usesEach' | 'tickets' | 'until', true>>;
+export type Wrong = Partial<Record<'code' | 'count' | 'prefix' | 'value' | 'uses' | 'usesEach' | 'tickets' | 'until', true>>;
 
 /** What the interface is told; and what is wrong with it. */
 export function bodyOf(draft: Draft): { body: Schemas['VoucherBody']; wrong: Wrong } {
@@ -62,7 +62,6 @@ export function bodyOf(draft: Draft): { body: Schemas['VoucherBody']; wrong: Wro
     const sum = { amount: check(amount === 0 && kind === 'amount' ? undefined : amount, 'value') ?? 0, currency };
     discount = { [kind === 'amount' ? 'amount' : 'fixed_price']: sum, per: draft.per };
   }
-  if (!discount && !draft.unlocks && !draft.block) wrong.nothing = true;
   const [from, until] = [momentOf(draft.from, draft.fromTime, false), momentOf(draft.until, draft.untilTime, true)];
   if (from && until && until <= from) wrong.until = true;
   if (draft.many) {
