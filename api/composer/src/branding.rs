@@ -1,6 +1,6 @@
 //! An organization's branding in its e-mails: its logo, an event's poster, and its accent colour, darkened or lightened
-//! until it is readable. The rules are the same as for the web pages (`ui/src/lib/components/colour.ts`; WCAG 2.2: 1.4.3 and
-//! 1.4.11).
+//! until it is readable. The rules are the same as for the web pages (`ui/src/lib/components/colour.ts`; WCAG 2.2:
+//! 1.4.3 and 1.4.11).
 
 use booking::State;
 use booking::ids::{EventId, OrganizationId};

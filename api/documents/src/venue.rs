@@ -4,7 +4,8 @@ use booking::State;
 use booking::catalogue::VenueDetails;
 use booking::ids::VenueId;
 
-/// Countries that write the postcode after the town, as in `ui/src/lib/components/postal-address.ts`. Most others write it before.
+/// Countries that write the postcode after the town, as in `ui/src/lib/components/postal-address.ts`. Most others write
+/// it before.
 const POSTCODE_LAST: [&str; 8] = ["AU", "CA", "GB", "IE", "IN", "NZ", "US", "ZA"];
 
 fn join(parts: [&str; 2], separator: &str) -> String {

@@ -108,7 +108,8 @@ pub(crate) fn sales_begin_ms(showtime: &Showtime, now_ms: u64) -> Option<u64> {
     showtime.details.on_sale_from_ms.filter(|from_ms| *from_ms > now_ms)
 }
 
-/// How well a showtime is suited to being advertised; lower is better. `ui/src/shop/events/next-showtime.ts` ranks alike.
+/// How well a showtime is suited to being advertised; lower is better. `ui/src/shop/events/next-showtime.ts` ranks
+/// alike.
 pub(crate) fn advertising_rank(showtime: &Showtime, tickets: TicketsLeft, now_ms: u64) -> u8 {
     if !is_or_will_be_on_sale(showtime, now_ms) {
         4

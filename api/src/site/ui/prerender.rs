@@ -1,9 +1,9 @@
 //! The content of the programme and of an event's page as HTML, for search engines, for browsers without scripts, and
 //! for the time until the scripts have loaded.
 //!
-//! The header and the hero have the markup and the classes of `ui/src/shop/App.svelte` and `ui/src/shop`, so that nothing
-//! moves when the scripts replace them. What follows has the class `late`: a browser that runs scripts shows it only if
-//! they take long.
+//! The header and the hero have the markup and the classes of `ui/src/shop/App.svelte` and `ui/src/shop`, so that
+//! nothing moves when the scripts replace them. What follows has the class `late`: a browser that runs scripts shows it
+//! only if they take long.
 
 use std::fmt::Write as _;
 

@@ -6742,7 +6742,7 @@ export interface paths {
         put?: never;
         /**
          * Create a voucher
-         * @description A voucher can give a discount, unlock hidden ticket types, open a block, or any combination. Without a `code`, it gets a random one of 12 characters. Choose your own only for codes that may become public.
+         * @description A voucher can give a discount, unlock hidden ticket types, open a block or a presale. Without a `code`, it gets a random one of 12 characters. Choose your own only for codes that may become public.
          */
         post: operations["post_vouchers"];
         delete?: never;
@@ -13215,6 +13215,7 @@ export interface components {
             };
             /** @description Number of places by category. */
             categories: components["schemas"]["CategorySummary"][];
+            geometry?: components["schemas"]["Geometry"] | null;
             /** @description Groups of adjacent seats as `[first, length]`, in ascending order. */
             runs: number[][];
         };
