@@ -211,7 +211,8 @@ pub const DATE_MISMATCH: u32 = 13;
 pub const LOSS_NOTICES: u32 = 13;
 /// The deadlines of a renewal are before the package's next performance.
 pub const DEADLINE_BEFORE_START: u32 = 13;
-/// A till closes with a difference from the card terminal only if a reason is given.
+/// A till closes with a difference from the card terminal only if a reason is given, and on the card payments
+/// that were confirmed.
 pub const CARD_REASONS: u32 = 13;
 /// A promo code needs no other effect than opening a presale.
 pub const PRESALE_ONLY_CODES: u32 = 13;

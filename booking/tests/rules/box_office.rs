@@ -225,6 +225,7 @@ impl BoxOffice {
             till,
             counted,
             expected,
+            expected_cards: Added(None),
             terminal: None,
             reason: reason.into(),
             card_reason: Added(None),

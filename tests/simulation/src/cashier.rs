@@ -128,6 +128,7 @@ impl Cashier {
             till,
             counted,
             expected: None,
+            expected_cards: Added(None),
             terminal,
             reason,
             card_reason,

@@ -60,6 +60,8 @@ pub(crate) struct ClosingBody {
     counted: Vec<CountedJson>,
     /// The `expected_cash` that you saw. The request fails with 409 if the till's value has changed since.
     expected: Option<i64>,
+    /// Like `expected`, for the card payments less their payouts.
+    expected_cards: Option<i64>,
     /// The card terminal's own total.
     terminal: Option<i64>,
     /// Required if the counted cash differs from the expected cash.
@@ -287,13 +289,17 @@ pub(crate) async fn close(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     must_be_own(&app, &request.caller, till).await?;
-    let ClosingBody { counted, expected, terminal, reason, card_reason, stays } = request.json()?;
+    let ClosingBody { counted, expected, expected_cards, terminal, reason, card_reason, stays } = request.json()?;
     let (reason, card_reason) = (tidy(&reason).into(), Added(card_reason.map(|reason| tidy(&reason).into())));
     let counted: Vec<_> =
         counted.into_iter().map(|CountedJson { value, count }| DenominationCount { value, count }).collect();
     let float = app.find(|state| Some(state.till(till)?.float)).await?.unwrap_or(0);
     let next_float = stays.unwrap_or_else(|| float.min(DenominationCount::total(&counted)));
-    let close = CloseTill { organization, till, counted, expected, terminal, reason, card_reason, next_float };
+    // Tills must close during an upgrade too.
+    let expected_cards =
+        Added(expected_cards.filter(|_| app.cluster.state().follows(booking::rules_version::CARD_REASONS)));
+    let close =
+        CloseTill { organization, till, counted, expected, expected_cards, terminal, reason, card_reason, next_float };
     let written = app.write(&request, organization, close).await?;
     let till = till_json(&app.cluster.state(), &written.reply);
     written.ok(&till)

@@ -167,6 +167,10 @@ async fn mistakes_are_corrected_with_a_reason_and_an_audit_entry() {
     let refused = post(&node, &format!("{till}/close"), closing.clone()).await.problem(422, "rule-violated");
     assert_eq!(refused["reason"], "card-difference-needs-reason");
     closing["card_reason"] = json!("Declined");
+    closing["expected_cards"] = json!(TICKET_PRICE - 1);
+    let outdated = post(&node, &format!("{till}/close"), closing.clone()).await.problem(409, "conflict");
+    assert_eq!(outdated["reason"], "till-changed");
+    closing["expected_cards"] = json!(TICKET_PRICE);
     post(&node, &format!("{till}/close"), closing).await.expect(200);
     let journal = file(&node, "/ledger").await;
     assert!(journal.contains(",18.50,") && journal.contains(",103.00,"), "{journal}");

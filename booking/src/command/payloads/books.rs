@@ -121,6 +121,8 @@ pub struct CloseTill {
     /// The expected cash that the caller saw. If set, the command is rejected when the till now expects a different
     /// amount.
     pub expected: Option<i64>,
+    /// Like `expected`, for the card payments less their payouts.
+    pub expected_cards: Added<i64, 13>,
     pub terminal: Option<i64>,
     pub reason: Box<str>,
     /// Why the terminal's total differs from the card payments.

@@ -268,7 +268,9 @@ pub(crate) fn close(state: &mut State, cx: &mut Context, actor: Actor, c: &Close
     text::between("terminal", c.terminal.unwrap_or(0), -limits::TENDER_MAX, limits::TENDER_MAX)?;
     text::at_most("reason", &c.reason, limits::REASON_CHARS_MAX)?;
     text::at_most("card_reason", c.card_reason.as_deref().unwrap_or_default(), limits::REASON_CHARS_MAX)?;
-    if c.expected.is_some_and(|seen| seen != till.expected_cash()) {
+    if c.expected.is_some_and(|seen| seen != till.expected_cash())
+        || c.expected_cards.is_some_and(|seen| seen != card_total(&till))
+    {
         return Err(Conflict::TillChanged.into());
     }
     let lacks_card_reason = c.card_reason.as_deref().is_none_or(|reason| reason.trim().is_empty());
@@ -310,11 +312,14 @@ impl DenominationCount {
     }
 }
 
+fn card_total(till: &Till) -> i64 {
+    let cards = till.totals.flows.iter().filter(|flow| flow.method == Method::Card);
+    cards.map(|flow| flow.received - flow.paid_out).sum()
+}
+
 /// How much more the card terminal has taken than the till has recorded.
 fn card_difference(till: &Till, c: &CloseTill) -> i64 {
-    let cards = till.totals.flows.iter().filter(|flow| flow.method == Method::Card);
-    let cards: i64 = cards.map(|flow| flow.received - flow.paid_out).sum();
-    c.terminal.map_or(0, |terminal| terminal.saturating_sub(cards))
+    c.terminal.map_or(0, |terminal| terminal.saturating_sub(card_total(till)))
 }
 
 /// Posts the difference from the card terminal's total, and the part of the counted `cash` that goes to the safe.

@@ -306,6 +306,7 @@ fn floats_and_card_differences_are_posted_so_that_the_accounts_match_drawer_and_
         till,
         counted: vec![DenominationCount { value: 10_000 + TICKET_PRICE, count: 1 }],
         expected: None,
+        expected_cards: Added(None),
         terminal: Some(TICKET_PRICE - 1_850),
         reason: "".into(),
         card_reason: Added(Some("Declined".into())),

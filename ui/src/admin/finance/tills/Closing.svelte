@@ -17,7 +17,7 @@
   import Count from './Count.svelte';
   import Slip from './Slip.svelte';
   import Steps from './Steps.svelte';
-  import { cardDifference, check, type Till } from './till';
+  import { byMethod, cardDifference, check, net, type Till } from './till';
   import { word } from 'texts:admin-till';
 
   type Props = { till: Till; reload: () => Promise<void>; onclosed: (till: Till) => void; notice: Snippet };
@@ -53,7 +53,7 @@
   }
   async function close(): Promise<void> {
     const { reason, terminal, card_reason, stays } = checked;
-    const body = { counted: draft.counted, expected: till.expected_cash, reason, terminal, card_reason, stays };
+    const body = { counted: draft.counted, expected: till.expected_cash, expected_cards: net(byMethod(till, 'card')), reason, terminal, card_reason, stays };
     await work.do(async () => {
       const closed = await given(client.POST('/api/v1/tills/{till}/close', { params: { path: { till: till.id } }, body }));
       visit.set(key, undefined);
