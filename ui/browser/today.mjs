@@ -66,6 +66,15 @@ export const today = (demo) => ({
     await button(page, 'Save').click();
     await page.getByText('Saved.').waitFor();
     assert.equal((await call('GET', '/price-defaults?consistency=linearizable')).chosen, true);
+    await button(page, 'Add a tax').click();
+    await page.getByLabel('Per cent').fill('7');
+    await button(page, 'Save').click();
+    await page.getByText('1 upcoming performance is sold without VAT.').waitFor();
+    await button(page, 'Add these taxes…').click();
+    await button(page, 'Save for 1 performance').click();
+    await page.getByText('is sold without VAT').waitFor({ state: 'detached' });
+    const { taxes } = await call('GET', `/showtimes/${showtime}?consistency=linearizable`);
+    assert.equal(taxes[0].basis_points, 700);
 
     const customer = await visitor(INTERCEPTED);
     await buy(customer, demo.url, showtime);

@@ -6,19 +6,22 @@
   import Loaded from '$admin/kit/Loaded.svelte';
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { readDefaults, saveDefaults, withDefaults } from './defaults';
+  import { type Defaults, readDefaults, saveDefaults, withDefaults } from './defaults';
   import Extras from './Extras.svelte';
   import { faults as faultsOf, pricesOf, type Sheet, sheetOf } from './sheet';
+  import UntaxedShowtimesNotice from './UntaxedShowtimesNotice.svelte';
   import { t } from 'texts:admin-prices';
 
   let { id: _ }: { id: string } = $props();
   const work = new Work();
   let sheet: Sheet | undefined = $state();
   let saved = $state('');
+  let savedTaxes: Defaults['taxes'] = $state.raw([]);
   const faults = $derived(sheet ? faultsOf(sheet) : []);
 
   async function read(): Promise<Sheet> {
     const [defaults, [next]] = await Promise.all([readDefaults(), toCome(1)]);
+    savedTaxes = defaults.taxes;
     // The next performance tells the house's currency.
     const tiers = next?.price_tiers.map((tier) => ({ ...tier, categories: [] })) ?? [];
     return { ...sheetOf(withDefaults({ price_tiers: tiers }, defaults), []), columns: [{ id: '', name: '' }] };
@@ -28,7 +31,7 @@
   const save = (entered: Sheet) =>
     work.do(async () => {
       const text = JSON.stringify(entered);
-      await saveDefaults(pricesOf(entered));
+      savedTaxes = (await saveDefaults(pricesOf(entered))).taxes;
       saved = text;
     });
 </script>
@@ -54,4 +57,5 @@
       </span>
     </p>
   </Extras>
+  {#if savedTaxes.length}<UntaxedShowtimesNotice taxes={savedTaxes} />{/if}
 {/if}
