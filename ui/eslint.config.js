@@ -42,7 +42,7 @@ export default defineConfig(
         {
           patterns: [
             {
-              regex: '^texts:|/words\\.svelte$',
+              regex: '^texts:|/words(\\.svelte)?$',
               importNames: ['say', 'tell', 'word'],
               message: "Import { t } from 'texts:NAME', 'texts:ONE+OTHER' or 'texts:base'.",
             },

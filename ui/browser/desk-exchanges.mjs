@@ -88,7 +88,7 @@ export const deskExchanges = (demo) => ({
   },
 
   'orders: several tickets are returned for resale in one step, and are not resold for less': async () => {
-    const { owner, event, call, sell } = await smallHouse(demo, 'Return Row');
+    const { owner, event, sell } = await smallHouse(demo, 'Return Row');
     const order = await sell(['adult', 'adult'], 'cash', BUYER);
     const page = await clerk(demo, `/admin/event/${event}`, owner);
     assert.ok(await page.getByLabel('Don’t resell returned seats for less').isChecked());

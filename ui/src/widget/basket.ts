@@ -5,7 +5,7 @@ import { type Problem, problemOf } from '$lib/api/problem';
 import { orderFee, repeatedCodes } from '$domain/basket/adjustments';
 import { sumOfLines, ticketsTotal } from '$domain/basket/tickets';
 import { dayShort, lasting, money, time } from '$lib/i18n/format';
-import { t } from 'texts:base';
+import { t } from 'texts:widget';
 import { reductionName } from '$domain/orders/reductions';
 import { cost, type Line, once, places, total } from '$domain/seat-map/cart';
 import { AISLE } from '$domain/seat-map/house';
@@ -30,7 +30,6 @@ import { link, note, problemNote, whenSoldOut } from './parts';
 import { noSpaceNote, otherTimes, replaceQuestion, spaceQuestion } from './questions';
 import { leftText } from '$domain/seat-map/quotas';
 import { isSoon, type Warning } from './warning';
-import { word } from './words';
 
 type Showtime = Schemas['Showtime'];
 
@@ -47,7 +46,7 @@ function refusalView(choice: Choice): Child {
   if (!refusal) return false;
   if (refusal.code === 'no-wheelchair') return noSpaceNote(choice);
   if (refusal.code === 'queue-required') return problemNote(refusal, link(event, `/q/${id}`, t('queue.join')));
-  if (refusal.code === 'proof-required') return problemNote(refusal, link(event, `/s/${id}`, word('shop')));
+  if (refusal.code === 'proof-required') return problemNote(refusal, link(event, `/s/${id}`, t('shop')));
   if (refusal.code === 'not-enough-places')
     return problemNote(refusal, showtime.waitlist.open && link(event, ...whenSoldOut(showtime)));
   if (refusal.code !== 'orphan-seat') return problemNote(refusal);
@@ -69,11 +68,11 @@ function endedView(held: Held, tryAgain: () => void): Child {
   const { order } = held.hold;
   if (!order) {
     const kind = held.showtime.timed_entry ? '.slot' : '';
-    const again = h('button.button.small', { onclick: tryAgain }, word(`basket.again${kind}`));
-    return note('warn', word(`basket.expired${kind}`), nameOf(held), !heldFor(held.showtime.id) && again);
+    const again = h('button.button.small', { onclick: tryAgain }, t(`basket.again${kind}`));
+    return note('warn', t(`basket.expired${kind}`), nameOf(held), !heldFor(held.showtime.id) && again);
   }
   const onclick = () => leaveFor(`/o/${order}#${held.token}`);
-  return note('good', word('basket.ordered'), '', h('button.button.small', { onclick }, word('basket.order')));
+  return note('good', t('basket.ordered'), '', h('button.button.small', { onclick }, t('basket.order')));
 }
 
 export class Basket {
@@ -188,7 +187,7 @@ export class Basket {
         'span.words',
         {},
         h('strong', {}, nameOf(held)),
-        h('span.small.dim', {}, word('basket.tickets', { n: ticketsIn(held) })),
+        h('span.small.dim', {}, t('basket.tickets', { n: ticketsIn(held) })),
       ),
       h('span.num', {}, exact(money({ ...total, amount: total.amount - orderFee(held) }))),
       removeButton(nameOf(held), this.thenFocus([held], releaseHold)),
@@ -243,7 +242,7 @@ export class Basket {
     const list = h(
       'div.cart',
       {},
-      h('h3', { id: 'basket', tabindex: -1 }, word('basket.title')),
+      h('h3', { id: 'basket', tabindex: -1 }, t('basket.title')),
       choice && !selling && !held
         ? note('warn', t('problem.not-on-sale'))
         : choice?.isSoldOut && note('warn', t('state.soldout'), '', link(showtime.event, ...whenSoldOut(showtime))),
@@ -271,24 +270,24 @@ export class Basket {
           h('p.held.small', {}, h('span', {}, `${quantity} × ${name}`), exact(money(total))),
         ),
       ),
-      !!repeated && h('p.small', {}, word('basket.code.once', { code: repeated })),
-      !currency && h('p.small.dim', {}, word(choice?.house.count ? 'basket.empty' : 'basket.none')),
+      !!repeated && h('p.small', {}, t('basket.code.once', { code: repeated })),
+      !currency && h('p.small.dim', {}, t(choice?.house.count ? 'basket.empty' : 'basket.none')),
       held &&
         h(
           'div.row',
           {},
-          back && h('button.button.quiet.small', { onclick: back }, word('basket.another')),
+          back && h('button.button.quiet.small', { onclick: back }, t('basket.another')),
           h(
             'button.button.quiet.small',
             { onclick: this.thenFocus([held], releaseHold) },
-            word(showtime.timed_entry ? 'basket.release.slot' : 'basket.release'),
+            t(showtime.timed_entry ? 'basket.release.slot' : 'basket.release'),
           ),
         ),
       choice &&
         h(
           'p.small.dim',
           {},
-          `${held ? '' : word(showtime.timed_entry ? 'basket.more.slot' : 'basket.more', { time: holdTime })} ${t('prices.whole')}`,
+          `${held ? '' : t(showtime.timed_entry ? 'basket.more.slot' : 'basket.more', { time: holdTime })} ${t('prices.whole')}`,
         ),
     );
     const bar = h(
@@ -302,9 +301,9 @@ export class Basket {
         h(
           'p.held.small',
           {},
-          h('span', {}, word('basket.held')),
+          h('span', {}, t('basket.held')),
           soon.some(({ hold }) => hold.extensions_left) &&
-            h('button.button.quiet.small', { onclick: extend }, word('basket.extend')),
+            h('button.button.quiet.small', { onclick: extend }, t('basket.extend')),
           h(soon.length ? 'span.timer.soon' : 'span.timer', { role: 'timer', translate: 'no' }, minutes(left)),
         ),
       h(
@@ -314,10 +313,10 @@ export class Basket {
           h(
             'span.words',
             {},
-            h('span.small', {}, word('basket.tickets', { n: places(lines) + sumOf(others.map(ticketsIn)) })),
+            h('span.small', {}, t('basket.tickets', { n: places(lines) + sumOf(others.map(ticketsIn)) })),
             h('strong.num', { translate: 'no', 'data-total': '' }, repeated ? t('price.from', { price }) : price),
           ),
-        h('button.button.main', { 'aria-disabled': !ready, onclick: next }, word(busy ? 'basket.busy' : label)),
+        h('button.button.main', { 'aria-disabled': !ready, onclick: next }, t(busy ? 'basket.busy' : label)),
       ),
       h(choice?.isHeld ? 'p.vh' : 'p.small', { role: 'status' }, choice?.said),
     );

@@ -6,7 +6,7 @@ import type { Choice } from './choice';
 import { type Child, h } from './dom';
 import { basketFor, type Held } from './holds';
 import { note } from './parts';
-import { word } from './words';
+import { t } from 'texts:widget';
 
 const answer = (text: string, onclick: () => void) => h('button.button.small', { onclick }, text);
 const timeOf = ({ starts_at, zone }: Schemas['Showtime']) => ({ startsAt: starts_at, zone: zone ?? 'UTC' });
@@ -15,7 +15,7 @@ const timeOf = ({ starts_at, zone }: Schemas['Showtime']) => ({ startsAt: starts
 export const otherTimes = ({ showtime, held }: Choice): Held[] =>
   showtime.timed_entry && !held ? basketFor(showtime).filter((one) => one.showtime.event === showtime.event) : [];
 
-const showSpaces = (choice: Choice) => answer(word('pick.space.show'), () => choice.showSpaces());
+const showSpaces = (choice: Choice) => answer(t('pick.space.show'), () => choice.showSpaces());
 
 /** The two answers that go on without a space: for this performance, or for the rest of the visit. */
 const without = (choice: Choice, text: string, goOn: () => void) => [
@@ -23,7 +23,7 @@ const without = (choice: Choice, text: string, goOn: () => void) => [
     choice.goesWithout = true;
     goOn();
   }),
-  answer(word('pick.space.needless'), () => {
+  answer(t('pick.space.needless'), () => {
     choice.setNeed(false);
     goOn();
   }),
@@ -33,20 +33,20 @@ export function noSpaceNote(choice: Choice): Child {
   const why = shortage(choice.house, [...choice.tiers]);
   return note(
     'warn',
-    word(`pick.space.none.${why}`),
+    t(`pick.space.none.${why}`),
     '',
     (why === 'price' || why === 'party') && showSpaces(choice),
-    ...without(choice, word('pick.space.without'), () => choice.chooseBest(0)),
+    ...without(choice, t('pick.space.without'), () => choice.chooseBest(0)),
   );
 }
 
 export const spaceQuestion = (choice: Choice, goOn: () => void, cancel: () => void): Child =>
   note(
     'warn',
-    word('pick.space.ask'),
-    word('pick.space.ask.more'),
-    freeSpaces(choice.house).length ? showSpaces(choice) : answer(word('pick.space.back'), cancel),
-    ...without(choice, word('pick.space.anyway'), goOn),
+    t('pick.space.ask'),
+    t('pick.space.ask.more'),
+    freeSpaces(choice.house).length ? showSpaces(choice) : answer(t('pick.space.back'), cancel),
+    ...without(choice, t('pick.space.anyway'), goOn),
   );
 
 export function replaceQuestion(choice: Choice, hold: (replaced: Held[]) => void): Child {
@@ -60,9 +60,9 @@ export function replaceQuestion(choice: Choice, hold: (replaced: Held[]) => void
   const time = timesBeside(first.showtime.starts_at, [timeOf(choice.showtime)]);
   return note(
     'warn',
-    word('pick.replace.ask', { old }),
-    word('pick.replace.more', { old }),
-    answer(word('pick.replace.do', { time }), () => hold(others)),
-    answer(word('pick.replace.keep', { n: others.length }), () => hold([])),
+    t('pick.replace.ask', { old }),
+    t('pick.replace.more', { old }),
+    answer(t('pick.replace.do', { time }), () => hold(others)),
+    answer(t('pick.replace.keep', { n: others.length }), () => hold([])),
   );
 }

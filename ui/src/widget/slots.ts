@@ -1,7 +1,7 @@
 // Timed entry in the widget: first the day, then the time.
 import { cluster } from '$lib/api/clock';
 import { day, time } from '$lib/i18n/format';
-import { t } from 'texts:base';
+import { t } from 'texts:widget';
 import { partsOf, weekdayMark } from '$domain/showtimes/night-slots';
 import { zone } from '$domain/showtimes/sale';
 import { dayLines, hasEarlier, type SlotPicker } from '$domain/showtimes/slot-picker';
@@ -10,7 +10,6 @@ import { type Child, exact, h } from './dom';
 import { isHolding } from './kept';
 import { addressOf } from './nodes';
 import { problemNote } from './parts';
-import { word } from './words';
 
 export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, open: (id: string) => void): Child {
   const { days, day: chosen, slots, night, next, firstDay, problem } = picker.state;
@@ -18,7 +17,7 @@ export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, op
     const path = pathOf(slot, cluster.now());
     const content = [
       h('strong', {}, exact(weekdayMark(slot) + time(slot.starts_at, zone(slot)))),
-      h('span.small', {}, isHolding(slot.id) ? word('basket.in') : leftIn(slot, cluster.now())),
+      h('span.small', {}, isHolding(slot.id) ? t('basket.in') : leftIn(slot, cluster.now())),
     ];
     return opens(slot)
       ? h('button.slot.bookable', { onclick: () => open(slot.id) }, ...content)
@@ -53,6 +52,6 @@ export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, op
             ...part.slots.map(tile),
           ]),
         )
-      : h('p', { role: 'status' }, slots ? t('slots.none') : word('loading')),
+      : h('p', { role: 'status' }, slots ? t('slots.none') : t('loading')),
   );
 }

@@ -4,7 +4,7 @@ import { type Problem, problemOf, told } from '$lib/api/problem';
 import { gainsTime, holdTimeMs, READ_AHEAD_MS, warningMs } from '$domain/basket/hold-deadlines';
 import { type Child, h } from './dom';
 import { ended, extendHold, type Held, refreshHolds, timeLeft } from './holds';
-import { word } from './words';
+import { t } from 'texts:widget';
 
 /** All widgets on a page share the holds, so only one of them reads and warns for each deadline. */
 const seen = { read: '', warned: '' };
@@ -73,22 +73,22 @@ export class Warning {
   view(): Child {
     const first = earliest(this.holds());
     const canExtend = !!first?.hold.extensions_left;
-    const more = word(first?.showtime.timed_entry ? 'basket.soon.slot' : 'basket.soon');
+    const more = t(first?.showtime.timed_entry ? 'basket.soon.slot' : 'basket.soon');
     return h(
       'dialog.sheet',
       { 'aria-labelledby': 'warning', 'aria-describedby': 'warning-more' },
-      first && h('h3', { id: 'warning', tabindex: -1 }, word('basket.left', { time: minutes(timeLeft(first)) })),
+      first && h('h3', { id: 'warning', tabindex: -1 }, t('basket.left', { time: minutes(timeLeft(first)) })),
       first &&
         h(
           'p',
           { id: 'warning-more', 'aria-live': 'assertive' },
-          this.refusal ? told(this.refusal) : `${more} ${canExtend ? '' : word('basket.last')}`,
+          this.refusal ? told(this.refusal) : `${more} ${canExtend ? '' : t('basket.last')}`,
         ),
       h(
         'p.row',
         {},
-        canExtend && h('button.button.main', { onclick: this.extend }, word('basket.extend')),
-        h('button.button', { onclick: () => this.dialog?.close() }, word('basket.carry_on')),
+        canExtend && h('button.button.main', { onclick: this.extend }, t('basket.extend')),
+        h('button.button', { onclick: () => this.dialog?.close() }, t('basket.carry_on')),
       ),
     );
   }

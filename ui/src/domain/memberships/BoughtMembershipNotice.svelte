@@ -7,7 +7,7 @@
   import { readHousehold } from './membership-api';
   import { hasJoined } from './joined.svelte';
   import { currentMemberships } from './presale-rules';
-  import { tell } from './membership-text';
+  import { t } from 'texts:members';
 
   let { membership, order }: { membership: Schemas['BoughtMembership']; order: Schemas['Order'] } = $props();
   const { organization } = $derived(order);
@@ -16,20 +16,22 @@
 
 {#if membership.gift_url}
   {@const url = membership.gift_url}
-  <div class="small">{tell('bought.pass')}</div>
+  <div class="small">{t('members.bought.pass')}</div>
   <p class="row no-print">
-    <a class="button main small" href="/o/{order.id}?voucher={membership.id}{here.hash}">{tell('present.print')}</a>
+    <a class="button main small" href="/o/{order.id}?voucher={membership.id}{here.hash}">
+      {t('members.present.print')}
+    </a>
     <button class="button small" type="button" aria-live="polite" onclick={async () => (isCopied = await copy(url))}>
-      {tell(isCopied ? 'bought.copied' : 'bought.copy')}
+      {t(isCopied ? 'members.bought.copied' : 'members.bought.copy')}
     </button>
   </p>
 {:else if !membership.gift_open}
-  <div class="small dim">{tell(membership.gift ? 'bought.activated' : 'bought.card')}</div>
+  <div class="small dim">{t(membership.gift ? 'members.bought.activated' : 'members.bought.card')}</div>
   {#if !membership.gift && hasJoined(membership.scheme)}
     {#await readHousehold(organization).catch(() => []) then people}
       {#if !people.flatMap(currentMemberships).some(({ scheme }) => scheme === membership.scheme)}
         <div class="link" data-joined>
-          <SignInLinkForm lead={tell('welcome')} address={order.buyer.email ?? undefined} />
+          <SignInLinkForm lead={t('members.welcome')} address={order.buyer.email ?? undefined} />
         </div>
       {/if}
     {/await}

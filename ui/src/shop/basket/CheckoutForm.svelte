@@ -283,7 +283,7 @@
       />
     {/if}
     {#if wanted.gift}
-      <p class="small dim">{more.parts?.tell('basket.gift.no_gifts')}</p>
+      <p class="small dim">{more.parts?.t('basket.gift.no_gifts')}</p>
     {:else if gifts && options}
       <gifts.Redeemed {quote} {options} {organization} onremoved={(answer) => codeField?.show(answer)} />
     {/if}

@@ -9,7 +9,7 @@
   import RefundForm from '$shop/orders/RefundForm.svelte';
   import { mayDonate } from '$shop/orders/refunds';
   import { stepLink } from './step-links';
-  import { tell } from './exchange-text';
+  import { t } from 'texts:exchange';
 
   type Props = Pick<ComponentProps<typeof RefundForm>, 'order' | 'headers' | 'nameOf' | 'paying' | 'onrefunded'> & {
     showtime: Schemas['Showtime'];
@@ -39,22 +39,22 @@
     aria-expanded={wanted === kind}
     onclick={({ currentTarget }) => ([wanted, opener] = [kind, currentTarget])}
   >
-    {tell(`choice.${kind}`)}
+    {t(`choice.${kind}`)}
   </button>
 {/snippet}
 
 {#if choice}
   <div class="no-print" data-choice>
     <p>
-      <strong><Filled text={tell('choice.until')} when={dayAndTime(choice.until, showtime.zone ?? 'UTC')} /></strong>
-      {tell(`choice.default.${choice.default}`)}
+      <strong><Filled text={t('choice.until')} when={dayAndTime(choice.until, showtime.zone ?? 'UTC')} /></strong>
+      {t(`choice.default.${choice.default}`)}
       {#if preview.deducted}
-        <Filled text={tell('choice.charged_back')} sum={money({ ...order.total, amount: preview.deducted })} />
+        <Filled text={t('choice.charged_back')} sum={money({ ...order.total, amount: preview.deducted })} />
       {/if}
     </p>
     <p class="row">
       {#if tickets.some(({ id }) => options[id]?.exchange)}
-        <a class="button main" href={stepLink({ change: showtime.id })}>{tell('choice.date')}</a>
+        <a class="button main" href={stepLink({ change: showtime.id })}>{t('choice.date')}</a>
       {/if}
       {#if isPaid && preview.deducted !== preview.amount?.amount}{@render button('credit')}{/if}
       {@render button('refund')}
@@ -72,7 +72,7 @@
           oncancel={() => ((wanted = undefined), opener?.focus())}
         />
       {/key}
-    {:else}<p class="small">{tell('choice.more')}</p>{/if}
+    {:else}<p class="small">{t('choice.more')}</p>{/if}
   </div>
 {/if}
 

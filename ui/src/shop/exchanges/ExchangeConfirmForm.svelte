@@ -4,7 +4,7 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { type Problem, problemOf } from '$lib/api/problem';
   import { money } from '$lib/i18n/format';
-  import { t } from 'texts:base';
+  import { t } from 'texts:exchange';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
@@ -15,7 +15,7 @@
   import ExchangeDifferenceSummary from './ExchangeDifferenceSummary.svelte';
   import ExchangeGiftVoucherForm from './ExchangeGiftVoucherForm.svelte';
   import { type Gift, sharesOf } from './gifts';
-  import { explained, tell } from './exchange-text';
+  import { explained } from './exchange-text';
 
   type Props = {
     booking: Booking;
@@ -43,7 +43,7 @@
   let requests = 0;
   const { shares, due } = $derived(sharesOf(gifts, preview?.difference.amount ?? 0));
   const isBusy = $derived(work.busy || !!showOrder);
-  const [beforeTerms, terms, afterTerms] = $derived(tell('change.terms').split(/[[\]]/));
+  const [beforeTerms, terms, afterTerms] = $derived(t('change.terms').split(/[[\]]/));
 
   async function refresh(): Promise<void> {
     const request = ++requests;
@@ -111,14 +111,14 @@
   <ExchangeConsequencesNotice {booking} {event} {showtime} />
   {#if work.problem}<ProblemBox problem={explained(work.problem, !!showtime.timed_entry)} />{/if}
   {#if due && provider.test}<p class="note warn small">{t('pay.test')}</p>{/if}
-  {#if due && !provider.name}<p class="note warn">{tell('change.no_payment')}</p>
+  {#if due && !provider.name}<p class="note warn">{t('change.no_payment')}</p>
   {:else}
     <button class="button main wide" type="button" disabled={isBusy || isChanging || !isCurrent} onclick={confirm}>
       <span>
         {#if isBusy}{t('paying')}
-        {:else if due}<Filled text={tell('change.do.pay')} price={money({ ...difference, amount: due })} />
-        {:else if difference.amount <= 0}{tell('change.do')}
-        {:else}{tell(shares.every(({ isCredit }) => isCredit) ? 'change.do.credit' : 'change.do.gift')}{/if}
+        {:else if due}<Filled text={t('change.do.pay')} price={money({ ...difference, amount: due })} />
+        {:else if difference.amount <= 0}{t('change.do')}
+        {:else}{t(shares.every(({ isCredit }) => isCredit) ? 'change.do.credit' : 'change.do.gift')}{/if}
       </span>
     </button>
   {/if}
@@ -126,9 +126,9 @@
 {:else}<p class="dim" role="status">{t('holding')}</p>{/if}
 {@render children?.()}
 <p class="small dim">
-  {tell('change.safe')}
+  {t('change.safe')}
   {beforeTerms}<a href="/terms?of={event.organization}" target="_blank">{terms}</a>{afterTerms}
-  {#if event.id !== booking.event.id}{tell('change.stricter')}{/if}
+  {#if event.id !== booking.event.id}{t('change.stricter')}{/if}
 </p>
 
 <style>

@@ -6,7 +6,7 @@
   import Filled from '$lib/components/Filled.svelte';
   import type { Booking } from './booking';
   import { refundDeadline } from './limits';
-  import { tell } from './exchange-text';
+  import { t } from 'texts:exchange';
 
   let { booking, event, showtime }: { booking: Booking; event: Schemas['Event']; showtime: Schemas['Showtime'] } =
     $props();
@@ -23,14 +23,14 @@
   <p class="small">
     {#if deadline > now()}
       <Filled
-        text={tell(isInherited ? 'change.refunds.same' : 'change.refunds.until')}
+        text={t(isInherited ? 'change.refunds.same' : 'change.refunds.until')}
         when={dayAndTime(new Date(deadline).toISOString(), showtime.zone ?? 'UTC')}
       />
-    {:else}{tell('change.refunds.none')}{/if}
+    {:else}{t('change.refunds.none')}{/if}
   </p>
 {/if}
-{#if mayBeLast}<p class="small">{tell('change.last', { n: exchangesMax })}</p>{/if}
-{#if booking.isLastOfSeason}<p class="small">{tell('change.last.season')}</p>{/if}
+{#if mayBeLast}<p class="small">{t('change.last', { n: exchangesMax })}</p>{/if}
+{#if booking.isLastOfSeason}<p class="small">{t('change.last.season')}</p>{/if}
 
 <style>
   p {

@@ -2,12 +2,11 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
-  import { t } from 'texts:base';
+  import { t } from 'texts:exchange';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { includedReductions } from '$domain/orders/reductions';
   import { unsigned } from './places';
-  import { tell } from './exchange-text';
 
   let { preview }: { preview: Schemas['ExchangePreview'] } = $props();
   const { old_value, new_value, fee, kept, difference, returned } = $derived(preview);
@@ -16,40 +15,40 @@
 
 <p class="figure" role="status" data-difference>
   {#if difference.amount}
-    {tell(difference.amount > 0 ? 'change.pay' : 'change.get')}
+    {t(difference.amount > 0 ? 'change.pay' : 'change.get')}
     <span class:good={difference.amount < 0}><Exact text={money(unsigned(difference))} /></span>
-  {:else}{tell('change.nothing')}{/if}
+  {:else}{t('change.nothing')}{/if}
 </p>
 {#if fee.amount}
   <p class="small">
-    <Filled text={tell(difference.amount < 0 ? 'change.fee.deducted' : 'change.fee')} fee={money(fee)} />
+    <Filled text={t(difference.amount < 0 ? 'change.fee.deducted' : 'change.fee')} fee={money(fee)} />
   </p>
 {/if}
 {#each WAYS as way (way)}
   {#if returned?.[way].amount}
-    <p class="small dim"><Filled text={tell(`change.how.${way}`)} sum={money(returned[way])} /></p>
+    <p class="small dim"><Filled text={t(`change.how.${way}`)} sum={money(returned[way])} /></p>
   {/if}
 {/each}
-{#if kept.amount}<p class="note warn small"><Filled text={tell('change.loses')} sum={money(kept)} /></p>{/if}
+{#if kept.amount}<p class="note warn small"><Filled text={t('change.loses')} sum={money(kept)} /></p>{/if}
 {#if preview.extras?.length}
   {#await import('$domain/order-lines/ExchangeExtrasNotice.svelte') then { default: InExchange }}
     <InExchange extras={preview.extras} />
   {/await}
 {/if}
 <details class="small">
-  <summary>{tell('change.sums')}</summary>
+  <summary>{t('change.sums')}</summary>
   <table class="receipt">
     <tbody>
-      <tr><th scope="row">{tell('change.sums.new')}</th><td><Exact text={money(new_value)} /></td></tr>
+      <tr><th scope="row">{t('change.sums.new')}</th><td><Exact text={money(new_value)} /></td></tr>
       {#each includedReductions(preview.receipt ?? {}) as { name, amount }, n (n)}
         <tr class="dim"><th scope="row">{name}</th><td><Exact text={amount} /></td></tr>
       {/each}
-      <tr><th scope="row">{tell('change.sums.old')}</th><td><Exact text="−{money(old_value)}" /></td></tr>
+      <tr><th scope="row">{t('change.sums.old')}</th><td><Exact text="−{money(old_value)}" /></td></tr>
       <tr>
         <th scope="row">{t('fees.exchange')}</th><td><Exact text={fee.amount ? money(fee) : t('price.free')} /></td>
       </tr>
       {#if kept.amount}<tr>
-          <th scope="row">{tell('change.sums.kept')}</th><td><Exact text={money(kept)} /></td>
+          <th scope="row">{t('change.sums.kept')}</th><td><Exact text={money(kept)} /></td>
         </tr>{/if}
     </tbody>
   </table>

@@ -4,13 +4,12 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { Refused, refusalOf, told } from '$lib/api/problem';
   import { money } from '$lib/i18n/format';
-  import { t } from 'texts:base';
+  import { t } from 'texts:paying';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { codeIn, CODES_MAX } from '$shop/payments/codes';
   import CreditOffer from '$shop/payments/CreditOffer.svelte';
-  import { tell } from '$shop/payments/words';
   import { type Gift, readAccountCredit, sharesOf } from './gifts';
 
   type Props = { order: Schemas['Order']; organization: string; difference: Schemas['Money']; gifts: Gift[] };
@@ -59,13 +58,13 @@
 <div role="status" tabindex="-1" bind:this={list}>
   {#each shares as { code, amount, isCredit, withheld } (code)}
     <div class="row small" data-gift>
-      {isCredit ? tell('heading.credit') : t('gift')}
+      {isCredit ? t('heading.credit') : t('gift')}
       <Exact text="−{money({ ...difference, amount })}" />
       <button class="button quiet small" type="button" onclick={() => use(gifts.filter((gift) => gift.code !== code))}>
         {t('remove')}
       </button>
     </div>
-    {#if withheld}<p class="small dim"><Filled text={tell('balance.withheld.rest')} sum={money(withheld)} /></p>{/if}
+    {#if withheld}<p class="small dim"><Filled text={t('balance.withheld.rest')} sum={money(withheld)} /></p>{/if}
   {/each}
 </div>
 {#if takesMore}
@@ -75,10 +74,10 @@
     </div>
   {/if}
   <details class="small">
-    <summary>{tell(shares.some(({ isCredit }) => !isCredit) ? 'redeem.another' : 'redeem.have')}</summary>
+    <summary>{t(shares.some(({ isCredit }) => !isCredit) ? 'redeem.another' : 'redeem.have')}</summary>
     <form class="stack" onsubmit={(submitted) => (submitted.preventDefault(), work.do(redeem))}>
       <label class="field">
-        <span>{tell('gift.code')}</span>
+        <span>{t('gift.code')}</span>
         <input
           bind:value={typed}
           oninput={() => (work.problem = undefined)}
@@ -90,12 +89,12 @@
         />
         {#if work.problem}
           <span class="wrong" role="alert">
-            {#if work.problem.reason === 'duplicate-tender'}{tell('redeem.twice')}
-            {:else}{work.problem.status === 404 ? tell('gift.unknown') : told(work.problem)}{/if}
+            {#if work.problem.reason === 'duplicate-tender'}{t('redeem.twice')}
+            {:else}{work.problem.status === 404 ? t('gift.unknown') : told(work.problem)}{/if}
           </span>
         {/if}
       </label>
-      <button class="button small" disabled={work.busy}>{tell('redeem')}</button>
+      <button class="button small" disabled={work.busy}>{t('redeem')}</button>
     </form>
   </details>
 {/if}

@@ -14,7 +14,7 @@
   import type { Show } from '$shop/showtimes/show';
   import WheelchairSpaceDialog from '$shop/seat-picker/WheelchairSpaceDialog.svelte';
   import type { Selection } from '$shop/seat-picker/selection.svelte';
-  import { t } from 'texts:seats';
+  import { t } from 'texts:seats+exchange';
   import type { Booking } from './booking';
   import ExchangeConfirmForm from './ExchangeConfirmForm.svelte';
   import { hiddenTickets } from './hidden-types';
@@ -23,7 +23,7 @@
   import ExchangeReviewCard from './ExchangeReviewCard.svelte';
   import { companionsAmong, keepsSpace } from './wheelchair-spaces';
   import ExchangeTicketTypeFields from './ExchangeTicketTypeFields.svelte';
-  import { explained, tell } from './exchange-text';
+  import { explained } from './exchange-text';
 
   type Props = {
     booking: Booking;
@@ -84,7 +84,7 @@
     </div>
   {/if}
   <p class="note small" class:good={isSame} data-new-seats>
-    {#if hold.places.length}<strong>{tell(isSame ? 'change.same' : 'change.new', { n: places.length })}:</strong>{/if}
+    {#if hold.places.length}<strong>{t(isSame ? 'change.same' : 'change.new', { n: places.length })}:</strong>{/if}
     <Exact text={describe(places)} />
     {#each noted as seat (seat.id)}
       <br /><Exact text={seatNamed(seat.label).seat} />: <strong>{seatNotes(seat)}</strong>
@@ -92,18 +92,18 @@
   </p>
   {#if lacksSpace}
     <p class="note warn small" data-no-space>
-      <strong>{tell(selection.chosenSpaces ? 'change.space.fewer' : 'change.space.lost')}</strong>
+      <strong>{t(selection.chosenSpaces ? 'change.space.fewer' : 'change.space.lost')}</strong>
     </p>
   {/if}
-  {#if losesCompanion && !hasSpace}<p class="note warn small">{tell('change.companion.lost')}</p>{/if}
+  {#if losesCompanion && !hasSpace}<p class="note warn small">{t('change.companion.lost')}</p>{/if}
   {#if house.count || house.areas.length > 1}
     <a class="button quiet small" href={seatsLink}>
-      {tell(house.count ? 'change.other' : 'change.other.tickets')}
+      {t(house.count ? 'change.other' : 'change.other.tickets')}
     </a>
   {/if}
   {#if !keepsType && (selection.types.length > 1 || hidden.length)}
     <details>
-      <summary class="small">{tell('change.types')}</summary>
+      <summary class="small">{t('change.types')}</summary>
       <ExchangeTicketTypeFields showtime={show.showtime} {places} {hasSpace} {hidden} onchange={holdAgain} />
     </details>
   {/if}
@@ -113,11 +113,11 @@
     <ExchangeConfirmForm {booking} event={show.event} showtime={show.showtime} {body} isChanging={work.busy} {mayGoOn}>
       {#if Date.parse(hold.expires_at) > now()}
         <p class="small dim">
-          <Filled text={tell('change.held')} time={time(hold.expires_at, localZone)} />
+          <Filled text={t('change.held')} time={time(hold.expires_at, localZone)} />
         </p>
       {:else}
         <div class="note warn" role="alert">
-          <p>{tell(isTimed ? 'problem.slot.hold-expired' : 'problem.change.hold-expired')}</p>
+          <p>{t(isTimed ? 'problem.slot.hold-expired' : 'problem.change.hold-expired')}</p>
           <button class="button small" type="button" disabled={work.busy} onclick={() => holdAgain(places)}>
             {t('retry')}
           </button>

@@ -5,7 +5,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { describe, unsigned } from './places';
-  import { tell } from './exchange-text';
+  import { t } from 'texts:exchange';
 
   let { order, zone }: { order: Schemas['Order']; zone: string } = $props();
 
@@ -19,18 +19,18 @@
   }
 </script>
 
-<h2 class="rule">{tell('change.history')}</h2>
+<h2 class="rule">{t('change.history')}</h2>
 <ul class="plain stack small" data-exchanges>
   {#each order.exchanges ?? [] as { id, at, tickets, new_tickets, difference } (id)}
     {@const [before, after] = [summary(tickets), summary(new_tickets)]}
     <li>
       <strong>{day(at, zone)}</strong><br />
-      {#if before !== after}<span class="dim">{tell('change.was')} <Exact text={before} /></span><br />{/if}
-      {tell(before === after ? 'change.retyped' : 'change.now')}
+      {#if before !== after}<span class="dim">{t('change.was')} <Exact text={before} /></span><br />{/if}
+      {t(before === after ? 'change.retyped' : 'change.now')}
       <Exact text={after} />
       {#if difference.amount}
         <br /><Filled
-          text={tell(difference.amount > 0 ? 'change.paid' : 'change.returned')}
+          text={t(difference.amount > 0 ? 'change.paid' : 'change.returned')}
           sum={money(unsigned(difference))}
         />
       {/if}

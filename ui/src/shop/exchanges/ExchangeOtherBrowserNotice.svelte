@@ -1,11 +1,11 @@
 <!-- The payment page leads back without the order's token, so another browser cannot tell how the exchange has ended. -->
 <script lang="ts">
-  import { tell } from './exchange-text';
+  import { t } from 'texts:exchange';
 </script>
 
-<h1>{tell('change.elsewhere')}</h1>
-<p>{tell('change.elsewhere.more')}</p>
-<p>{tell('change.elsewhere.old')}</p>
+<h1>{t('change.elsewhere')}</h1>
+<p>{t('change.elsewhere.more')}</p>
+<p>{t('change.elsewhere.old')}</p>
 
 <style>
   h1 {

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
   import { dayAndTime, localZone, money, time } from '$lib/i18n/format';
-  import { t } from 'texts:order';
+  import { t } from 'texts:order+exchange';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
@@ -10,7 +10,7 @@
   import { stepLink } from './step-links';
   import { hasJustFailed } from './outcome';
   import { describe, placesIn } from './places';
-  import { explained, tell } from './exchange-text';
+  import { explained } from './exchange-text';
 
   type Props = {
     order: Schemas['Order'];
@@ -49,7 +49,7 @@
       </h2>
       {#each exchange.items as item, n (n)}
         <p>
-          {tell('change.sums.new')}:
+          {t('change.sums.new')}:
           <strong>{item.title}, <Exact text={dayAndTime(item.starts_at, item.zone)} /></strong><br />
           <Exact text={describe(placesIn(item))} />
         </p>
@@ -58,7 +58,7 @@
       {:else}
         <p>
           {#if isDeclined}{t('order.declined.more')}{/if}
-          {tell('change.safe')}
+          {t('change.safe')}
           {#if payment.pays_until}
             <Filled text={t('order.until')} time={time(payment.pays_until, localZone)} />
           {/if}
@@ -70,7 +70,7 @@
             </a>
           {/if}
           <button class="button" type="button" disabled={work.busy} onclick={() => work.do(giveUp)}>
-            {tell('change.give_up')}
+            {t('change.give_up')}
           </button>
         </p>
       {/if}
@@ -78,11 +78,11 @@
     {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
   {:else if hasGivenUp || hasJustFailed(order)}
     <div class="note" class:warn={!hasGivenUp}>
-      <h2>{tell(hasGivenUp ? 'change.given_up' : areUntouched ? 'change.failed.kept' : 'change.failed.none')}</h2>
+      <h2>{t(hasGivenUp ? 'change.given_up' : areUntouched ? 'change.failed.kept' : 'change.failed.none')}</h2>
       <p>
-        {#if !hasGivenUp}{tell(areUntouched ? 'change.failed.payment' : 'change.failed.tickets')}{/if}
-        {#if refunded?.amount}<Filled text={tell('change.how.to_card')} sum={money(refunded)} />
-        {:else}{tell('change.failed.more')}{/if}
+        {#if !hasGivenUp}{t(areUntouched ? 'change.failed.payment' : 'change.failed.tickets')}{/if}
+        {#if refunded?.amount}<Filled text={t('change.how.to_card')} sum={money(refunded)} />
+        {:else}{t('change.failed.more')}{/if}
       </p>
       {#if exchangeable && !hasGivenUp}
         <p><a class="button main" href={stepLink({ change: exchangeable.showtime })}>{t('retry')}</a></p>

@@ -7,7 +7,7 @@
   import ExchangeBackLink from './ExchangeBackLink.svelte';
   import { announce, type Booking } from './booking';
   import { stepLink } from './step-links';
-  import { tell } from './exchange-text';
+  import { t } from 'texts:exchange';
 
   let { booking, show, children, stub }: { booking: Booking; show: Show; children: Snippet; stub: Snippet } = $props();
   const { showtime, event, venue } = $derived(show);
@@ -19,14 +19,14 @@
   <div class="wrap">
     <ExchangeBackLink
       href={stepLink({ change: old.id, event: event.id })}
-      text={tell(!isMoving ? 'change.back' : showtime.timed_entry ? 'change.times' : 'change.dates')}
+      text={t(!isMoving ? 'change.back' : showtime.timed_entry ? 'change.times' : 'change.dates')}
     />
     <div class="torn across">
       <div class="new">
         <p class="small dim">
           {event.title}{#if venue && venue.id !== old.venue}, {venue.name}{/if}
           {#if isMoving}
-            · <span class="vh">{tell('change.was')}</span>
+            · <span class="vh">{t('change.was')}</span>
             <s>{dayShort(old.starts_at, old.zone ?? 'UTC')}, <Exact text={time(old.starts_at, old.zone ?? 'UTC')} /></s>
           {/if}
         </p>

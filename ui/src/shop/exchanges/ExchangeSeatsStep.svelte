@@ -18,13 +18,13 @@
   import type { Selection } from '$shop/seat-picker/selection.svelte';
   import { spacesLine } from '$shop/seat-picker/status-line';
   import { placesLine } from '$shop/seat-picker/selection-text';
-  import { t } from 'texts:seats';
+  import { t } from 'texts:seats+exchange';
   import ExchangeBackLink from './ExchangeBackLink.svelte';
   import { announce, type Booking } from './booking';
   import { hiddenTickets, holdKeepingTypes } from './hidden-types';
   import { queueLink, stepLink } from './step-links';
   import { describe } from './places';
-  import { explained, tell } from './exchange-text';
+  import { explained } from './exchange-text';
 
   type Props = {
     booking: Booking;
@@ -85,7 +85,7 @@
     <div class="wrap head">
       <ExchangeBackLink
         href={booking.draft.hold ? review : stepLink({ change, event: showtime.event })}
-        text={tell('change.back')}
+        text={t('change.back')}
       />
       <h1 tabindex="-1" use:announce>{house.count ? t('pick.choose', { n: size }) : t('choose.tickets')}</h1>
       <p class="small">{show.event.title}, <Exact text={dayAndTime(showtime.starts_at, showtime.zone ?? 'UTC')} /></p>
@@ -96,7 +96,7 @@
       <PriceFilter {selection} onfilter={(filter) => setFilter(selection, filter, true)} />
       {#if selection.lacksSpace}<p class="small spaces" role="status" data-said>{spacesLine(selection)}</p>{/if}
       <div class="row">
-        <p class="small dim">{tell('change.current')} <Exact text={describe(booking.tickets)} /></p>
+        <p class="small dim">{t('change.current')} <Exact text={describe(booking.tickets)} /></p>
         <button class="button quiet small" type="button" onclick={() => (selection.asList = !asList)}>
           {t(asList ? 'view.plan' : 'view.list')}
         </button>
@@ -133,7 +133,7 @@
         onclick={() => (missing ? live.known.then(proposeBest) : hold())}
       >
         {#if selection.busy}{t('holding')}
-        {:else}{missing && house.count ? t('pick.best', { n: size }) : tell('change.continue')}{/if}
+        {:else}{missing && house.count ? t('pick.best', { n: size }) : t('change.continue')}{/if}
       </button>
     </div>
   </div>

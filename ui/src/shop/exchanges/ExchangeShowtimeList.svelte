@@ -5,7 +5,7 @@
   import { every } from '$lib/api/every';
   import { type Problem, problemOf } from '$lib/api/problem';
   import { ahead, date, dayAndTime, money } from '$lib/i18n/format';
-  import { t } from 'texts:base';
+  import { t } from 'texts:exchange';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
@@ -15,7 +15,7 @@
   import ExchangeShowtimeRow from './ExchangeShowtimeRow.svelte';
   import { keepDay, queryValue, queueLink, stepLink } from './step-links';
   import ExchangeSlotPicker from './ExchangeSlotPicker.svelte';
-  import { explained, tell } from './exchange-text';
+  import { explained } from './exchange-text';
 
   type Proposal = Schemas['ExchangeProposal'];
   let { booking }: { booking: Booking } = $props();
@@ -100,7 +100,7 @@
 <div class="stack">
   {#if otherEvents.length}
     <div class="field">
-      <label for="change-event">{tell('change.event')}</label>
+      <label for="change-event">{t('change.event')}</label>
       <select
         id="change-event"
         bind:value={() => event, (id) => go(stepLink({ change: showtime.id, event: id }), true)}
@@ -122,7 +122,7 @@
     {#if holding.problem}<div use:reveal><ProblemBox problem={explained(holding.problem, true)} /></div>{/if}
   {:else if hasManyDates || firstDay}
     <label class="field">
-      <span>{tell('change.from')}</span>
+      <span>{t('change.from')}</span>
       <input type="date" value={untrack(() => firstDay)} onchange={(e) => keepDay(e.currentTarget.value)} />
     </label>
   {/if}
@@ -143,7 +143,7 @@
           {#if isChosen && holding.problem}
             <ProblemBox problem={explained(holding.problem)} />
             <p>
-              <a class="button small" href={stepLink({ change: showtime.id, to: chosen })}>{tell('change.other')}</a>
+              <a class="button small" href={stepLink({ change: showtime.id, to: chosen })}>{t('change.other')}</a>
             </p>
           {/if}
         </li>
@@ -151,16 +151,16 @@
     </ol>
   {:else}
     {#if !problem && !cursor && timed !== event}<p role="status">
-        {proposals ? tell('change.no_dates') : t('holding')}
+        {proposals ? t('change.no_dates') : t('holding')}
       </p>{/if}
   {/each}
   {#if problem}<ProblemBox problem={explained(problem)} retry={() => load(cursor)} />
-  {:else if cursor}<button class="button" type="button" onclick={() => load(cursor)}>{tell('change.more')}</button>{/if}
+  {:else if cursor}<button class="button" type="button" onclick={() => load(cursor)}>{t('change.more')}</button>{/if}
   <p class="small dim" data-exchange-terms>
-    {#if tickets.length > 1 && timed !== event}{tell('change.amounts', { n: tickets.length })}{/if}
-    <Filled text={tell(terms.fee.amount ? 'change.fee' : 'change.free')} fee={money(terms.fee)} />
-    {#if terms.lower_price === 'keep'}{tell('change.how.kept')}{/if}
-    {#if terms.until}<Filled text={tell('change.until')} when={dayAndTime(terms.until, zone)} />{/if}
+    {#if tickets.length > 1 && timed !== event}{t('change.amounts', { n: tickets.length })}{/if}
+    <Filled text={t(terms.fee.amount ? 'change.fee' : 'change.free')} fee={money(terms.fee)} />
+    {#if terms.lower_price === 'keep'}{t('change.how.kept')}{/if}
+    {#if terms.until}<Filled text={t('change.until')} when={dayAndTime(terms.until, zone)} />{/if}
   </p>
 </div>
 

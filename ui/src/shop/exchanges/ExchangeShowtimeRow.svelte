@@ -1,11 +1,10 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { date, money, time } from '$lib/i18n/format';
-  import { t } from 'texts:base';
+  import { t } from 'texts:exchange';
   import Exact from '$lib/components/Exact.svelte';
   import { inWords } from '$domain/showtimes/rows';
   import { unsigned } from './places';
-  import { tell } from './exchange-text';
 
   type Props = {
     proposal: Schemas['ExchangeProposal'];
@@ -23,16 +22,16 @@
   <span class="day">{date(start, zone, { day: 'numeric' }).replace(/\D/g, '')}</span>
   <span class="when">
     <strong>{date(start, zone, { weekday: 'long' })}, <Exact text={time(start, zone)} /></strong>
-    {#if isInSeason}<span class="small">{tell('change.in_season')}</span>{/if}
+    {#if isInSeason}<span class="small">{t('change.in_season')}</span>{/if}
     <span class="small dim">
       {#if isBusy}{t('holding')}
       {:else if availability === 'same_seats'}
         <span class="good">
-          {hold?.places?.length ? tell('change.same', { n: hold.places.length }) : t('state.free')}
+          {hold?.places?.length ? t('change.same', { n: hold.places.length }) : t('state.free')}
         </span>
       {:else if availability === 'other_seats'}<Exact text={inWords(labels ?? []).join('; ')} />
       {:else if availability === 'choose' && needsSpace}
-        {tell(proposal.wheelchair_spaces === 0 ? 'change.no_space.date' : 'change.no_space')}
+        {t(proposal.wheelchair_spaces === 0 ? 'change.no_space.date' : 'change.no_space')}
       {:else if availability === 'choose'}{t('choose.seats')}
       {:else}{t(availability === 'sold_out' ? 'state.soldout' : 'notselling')}{/if}
     </span>
@@ -41,8 +40,8 @@
     <span class="cost" class:good={difference.amount < 0}>
       {#if difference.amount}
         <b><Exact text={money(unsigned(difference), true)} /></b>
-        {tell(difference.amount > 0 ? 'change.row.pay' : isCredit ? 'change.row.credit' : 'change.row.back')}
-      {:else}{tell('change.nothing')}{/if}
+        {t(difference.amount > 0 ? 'change.row.pay' : isCredit ? 'change.row.credit' : 'change.row.back')}
+      {:else}{t('change.nothing')}{/if}
     </span>
   {/if}
   <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="m9 6 6 6-6 6" /></svg>

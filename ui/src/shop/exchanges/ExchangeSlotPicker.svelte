@@ -5,7 +5,7 @@
   import { now } from '$lib/api/now.svelte';
   import { problemOf } from '$lib/api/problem';
   import { time } from '$lib/i18n/format';
-  import { t } from 'texts:base';
+  import { t } from 'texts:exchange';
   import Exact from '$lib/components/Exact.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { weekdayMark } from '$domain/showtimes/night-slots';
@@ -14,7 +14,6 @@
   import { asDay, dayOf, hasRoom, leftIn, readDates, type Slot } from '$domain/showtimes/slots';
   import type { Booking } from './booking';
   import { keepDay, queryValue } from './step-links';
-  import { tell } from './exchange-text';
 
   type Props = {
     booking: Booking;
@@ -60,14 +59,14 @@
           >
             <strong><Exact text={weekdayMark(slot) + time(slot.starts_at, zone(slot))} /></strong>
             <span class="small">
-              {isBooked ? tell('change.time.yours') : busy === slot.id ? t('holding') : leftIn(slot, now())}
+              {isBooked ? t('change.time.yours') : busy === slot.id ? t('holding') : leftIn(slot, now())}
             </span>
-            {#if booking.seasonDates.has(slot.id)}<span class="small">{tell('change.in_season')}</span>{/if}
+            {#if booking.seasonDates.has(slot.id)}<span class="small">{t('change.in_season')}</span>{/if}
           </button>
         {/snippet}
       </SlotDayPicker>
     </div>
-  {:else}<p role="status">{tell('change.no_dates')}</p>{/if}
+  {:else}<p role="status">{t('change.no_dates')}</p>{/if}
 {:catch error}
   <ProblemBox problem={problemOf(error)} retry={() => (loading = load())} />
 {/await}

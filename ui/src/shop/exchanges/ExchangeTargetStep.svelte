@@ -24,7 +24,7 @@
   import ExchangeHeldSeatsStep from './ExchangeHeldSeatsStep.svelte';
   import { mostAtOnce } from './limits';
   import { queueLink, stepLink } from './step-links';
-  import { tell } from './exchange-text';
+  import { t } from 'texts:exchange';
 
   let { booking, id, isChoosing }: { booking: Booking; id: string; isChoosing: boolean } = $props();
   const hold = $derived(booking.draft.hold);
@@ -117,19 +117,16 @@
 
 {#if loading.problem}
   <div class="wrap">
-    <ExchangeBackLink href={stepLink({ change: booking.showtime.id })} text={tell('change.dates')} />
-    <h1>{tell('change.title')}</h1>
+    <ExchangeBackLink href={stepLink({ change: booking.showtime.id })} text={t('change.dates')} />
+    <h1>{t('change.title')}</h1>
     <ProblemBox problem={loading.problem} retry={() => loading.do(load)} />
   </div>
 {:else if !show || !selection}
   <div class="skeleton wrap" aria-hidden="true"><div></div></div>
 {:else if !hold && booking.tickets.length > mostAtOnce(show.showtime)}
   <div class="wrap">
-    <ExchangeBackLink
-      href={stepLink({ change: booking.showtime.id, event: show.event.id })}
-      text={tell('change.dates')}
-    />
-    <h1 tabindex="-1" use:announce>{tell('change.title')}</h1>
+    <ExchangeBackLink href={stepLink({ change: booking.showtime.id, event: show.event.id })} text={t('change.dates')} />
+    <h1 tabindex="-1" use:announce>{t('change.title')}</h1>
     <GroupLimitNotice {booking} showtime={show.showtime} />
   </div>
 {:else if hold && !isChoosing}

@@ -7,7 +7,7 @@
   import { isSpace } from '$domain/seat-map/wheelchair-need';
   import { listed, type TicketType } from '$domain/seat-map/tiers';
   import { describe, type Place } from './places';
-  import { tell } from './exchange-text';
+  import { t } from 'texts:exchange';
 
   type Props = {
     showtime: Schemas['Showtime'];
@@ -37,9 +37,9 @@
     <label class="field small">
       <span><Exact text={describe([place])} /></span>
       <select bind:value={() => place.ticket_type ?? '', (type) => setType(n, type)}>
-        {#if !current}<option value={place.ticket_type ?? ''}>{tell('change.types.same')}</option>
+        {#if !current}<option value={place.ticket_type ?? ''}>{t('change.types.same')}</option>
         {:else if unused && !types.some(({ id }) => id === unused)}<option value={unused}>
-            {tell('change.types.same')}
+            {t('change.types.same')}
           </option>{/if}
         {#each types as { id = '', name, further } (id)}<option value={id}>
             {inLanguage(name)}, {money(further)}

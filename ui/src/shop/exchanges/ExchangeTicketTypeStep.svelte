@@ -9,7 +9,7 @@
   import ExchangeReviewCard from './ExchangeReviewCard.svelte';
   import { attributesOf, keepsSpace } from './wheelchair-spaces';
   import ExchangeTicketTypeFields from './ExchangeTicketTypeFields.svelte';
-  import { tell } from './exchange-text';
+  import { t } from 'texts:exchange';
 
   let { booking }: { booking: Booking } = $props();
   const { showtime, event, tickets } = $derived(booking);
@@ -48,6 +48,6 @@
         {showtime}
         body={{ tickets: [], holds: [], ticket_types: changes }}
       />
-    {:else}<p class="dim">{tell('change.types.hint')}</p>{/if}
+    {:else}<p class="dim">{t('change.types.hint')}</p>{/if}
   {/snippet}
 </ExchangeReviewCard>

@@ -4,7 +4,7 @@
   import type { Schemas } from '$lib/api/client';
   import { dayAndTime } from '$lib/i18n/format';
   import { sayIf } from '$lib/i18n/words.svelte';
-  import { t } from 'texts:order';
+  import { t } from 'texts:order+exchange';
   import { inLanguage } from '$lib/components/brand.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
@@ -22,7 +22,6 @@
   import { feeFor, otherDates } from '$domain/exchanges/season-showtimes';
   import { attributesOf, spacesAmong } from './wheelchair-spaces';
   import ExchangeTargetStep from './ExchangeTargetStep.svelte';
-  import { tell } from './exchange-text';
 
   type Props = Pick<Booking, 'order' | 'showtime' | 'event' | 'finish'> & {
     token: string;
@@ -80,7 +79,7 @@
       ),
   );
   const refusalOf = (ticket = '') =>
-    sayIf(`problem.change.${options[ticket]?.exchange_refused}`) ?? tell('problem.change.not-exchangeable');
+    sayIf(`problem.change.${options[ticket]?.exchange_refused}`) ?? t('problem.change.not-exchangeable');
   const typeOf = ({ tier, ticket_type }: Schemas['Ticket']) =>
     showtime.price_tiers.find(({ id }) => id === tier)?.ticket_types?.find(({ id }) => id === ticket_type)?.name;
 
@@ -110,10 +109,10 @@
     <section class="paper">
       <div class="wrap head">
         <ExchangeBackLink href={orderLink()} text={t('back.order')} />
-        <h1 tabindex="-1" use:announce>{tell('change.title')}</h1>
+        <h1 tabindex="-1" use:announce>{t('change.title')}</h1>
         <p class="small">
           <strong>{event.title}</strong><br />
-          <Filled text={tell('change.booked')} when={dayAndTime(showtime.starts_at, zone)} /><br />
+          <Filled text={t('change.booked')} when={dayAndTime(showtime.starts_at, zone)} /><br />
           <Exact text={describe(valid)} /><br />
           <Filled text={t('order.reference')} reference={order.booking_reference} />
         </p>
@@ -128,11 +127,11 @@
             <details bind:open={showsTickets}>
               <summary class="small" id="change-some">
                 {tickets.length < valid.length
-                  ? tell('change.ticked', { n: tickets.length, all: valid.length })
-                  : tell('change.some')}
+                  ? t('change.ticked', { n: tickets.length, all: valid.length })
+                  : t('change.some')}
               </summary>
               <fieldset>
-                <legend class="vh">{tell('change.which')}</legend>
+                <legend class="vh">{t('change.which')}</legend>
                 {#each valid as ticket (ticket.id)}
                   {@const isRefused = !options[ticket.id]?.exchange}
                   {@const notes = seatNotes({ attributes: attributesOf(order, ticket) })}
@@ -156,16 +155,16 @@
             <div class="chips">
               {#if tickets.some(({ seat }) => seat) || showtime.prices.length > 1}
                 <a class="chip" href={stepLink({ change: showtime.id, to: showtime.id })}>
-                  {tell(showtime.timed_entry ? 'change.seats.slot' : 'change.seats')}
+                  {t(showtime.timed_entry ? 'change.seats.slot' : 'change.seats')}
                 </a>
               {/if}
               {#if hasTypes}
-                <a class="chip" href={stepLink({ change: showtime.id, view: 'types' })}>{tell('change.types')}</a>
+                <a class="chip" href={stepLink({ change: showtime.id, view: 'types' })}>{t('change.types')}</a>
               {/if}
             </div>
           {/if}
         </div>
-        {#if booking}<ExchangeShowtimeList {booking} />{:else}<p role="status">{tell('change.none')}</p>{/if}
+        {#if booking}<ExchangeShowtimeList {booking} />{:else}<p role="status">{t('change.none')}</p>{/if}
       {:else}<p class="note warn">{refusalOf(valid[0]?.id)}</p>{/if}
     </div>
   </div>

@@ -4,7 +4,7 @@
   import { brand } from '$lib/components/brand.svelte';
   import type { Booking } from './booking';
   import { mostAtOnce } from './limits';
-  import { tell } from './exchange-text';
+  import { t } from 'texts:exchange';
 
   let { booking, showtime }: { booking: Booking; showtime: Schemas['Showtime'] } = $props();
   const n = $derived(mostAtOnce(showtime));
@@ -21,18 +21,18 @@
 </script>
 
 <div class="note warn">
-  <h2>{tell('change.group', { n })}</h2>
+  <h2>{t('change.group', { n })}</h2>
   <p>
-    {#if all > perBuyer}{tell('change.group.buyer', { max: perBuyer, all })}
-    {:else if booking.exchangesMax < Math.ceil(all / n)}{tell('change.group.desk', { all })}
-    {:else}{tell('change.group.more', { all })}{/if}
-    {#if booking.exchangesMax < Infinity}{tell('change.group.counts', { n: booking.exchangesMax })}{/if}
+    {#if all > perBuyer}{t('change.group.buyer', { max: perBuyer, all })}
+    {:else if booking.exchangesMax < Math.ceil(all / n)}{t('change.group.desk', { all })}
+    {:else}{t('change.group.more', { all })}{/if}
+    {#if booking.exchangesMax < Infinity}{t('change.group.counts', { n: booking.exchangesMax })}{/if}
   </p>
   <p class="row">
-    <button class="button" type="button" onclick={untickRest}>{tell('change.group.first', { n })}</button>
+    <button class="button" type="button" onclick={untickRest}>{t('change.group.first', { n })}</button>
     {#if email}
       <a class="button quiet" href="mailto:{email}?subject={booking.order.booking_reference}">
-        {tell('change.group.mail')}
+        {t('change.group.mail')}
       </a>
     {/if}
   </p>

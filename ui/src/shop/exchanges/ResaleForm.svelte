@@ -3,13 +3,13 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
-  import { t } from 'texts:order';
+  import { t } from 'texts:order+exchange';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { losesSpace } from '$shop/orders/refunds';
-  import { explained, tell } from './exchange-text';
+  import { explained } from './exchange-text';
 
   type Props = {
     order: Schemas['Order'];
@@ -47,11 +47,11 @@
 </script>
 
 <fieldset class="note stack no-print" aria-labelledby="resale-title">
-  <h2 id="resale-title" tabindex="-1" bind:this={heading}>{tell('resale.which')}</h2>
-  <p class="small">{how ?? tell('resale.how')}</p>
+  <h2 id="resale-title" tabindex="-1" bind:this={heading}>{t('resale.which')}</h2>
+  <p class="small">{how ?? t('resale.how')}</p>
   {#if refunds.length}
     <p class="note warn small">
-      {tell(refunds.some(({ keep_fees }) => keep_fees) ? 'resale.or_refund' : 'resale.or_full_refund', {
+      {t(refunds.some(({ keep_fees }) => keep_fees) ? 'resale.or_refund' : 'resale.or_full_refund', {
         button: refundLabel,
       })}
     </p>
@@ -63,19 +63,19 @@
         <input type="checkbox" value={ticket.id} bind:group={chosenIds} />
         <span>
           <Exact text={nameOf(ticket)} /><br />
-          <span class="small"><Filled text={tell('resale.amount')} sum={money(amount)} /></span>
+          <span class="small"><Filled text={t('resale.amount')} sum={money(amount)} /></span>
           {#if ticket.holder}<br /><span class="small">{t('ticket.passed', { name: ticket.holder.name })}</span>{/if}
         </span>
       </label>
     {/if}
   {/each}
   <div role="status">
-    {#if losesSpace(order, chosen)}<p class="note warn small">{tell('resale.space')}</p>{/if}
+    {#if losesSpace(order, chosen)}<p class="note warn small">{t('resale.space')}</p>{/if}
   </div>
   {#if problem}<ProblemBox {problem} />{/if}
   <p class="row">
     <button class="button main" type="button" disabled={!chosen.length || work.busy} onclick={() => work.do(offer)}>
-      {chosen.length ? tell('resale.do', { n: chosen.length }) : tell('resale.do.none')}
+      {chosen.length ? t('resale.do', { n: chosen.length }) : t('resale.do.none')}
     </button>
     <button class="button quiet" type="button" onclick={onclose}>{t('return.not')}</button>
   </p>

@@ -8,7 +8,8 @@
   import { Work } from '$lib/components/work.svelte';
   import { inWords } from '$domain/showtimes/rows';
   import { returnedSeat } from './resale';
-  import { explained, tell } from './exchange-text';
+  import { explained } from './exchange-text';
+  import { t } from 'texts:exchange';
 
   type Props = {
     order: Schemas['Order'];
@@ -34,7 +35,7 @@
 
 {#if tickets.some(({ resale }) => resale)}
   <section class="note no-print">
-    <h2 id="returned" tabindex="-1">{tell('resale.list')}</h2>
+    <h2 id="returned" tabindex="-1">{t('resale.list')}</h2>
     <ul class="plain stack">
       {#each tickets as ticket (ticket.id)}
         {@const resale = STATES.find((one) => one === ticket.resale)}
@@ -44,11 +45,11 @@
           <li class="row" data-resale={resale}>
             <span class="about">
               <strong id="returned-{ticket.id}"><Exact text={nameOf(ticket)} /></strong><br />
-              <span class="small" role="status">{tell(isUnsold ? 'resale.unsold' : `resale.${resale}`)}</span>
+              <span class="small" role="status">{t(isUnsold ? 'resale.unsold' : `resale.${resale}`)}</span>
               {#if before}
                 <br /><span class="small">
-                  <Filled text={tell('resale.moved')} seat={seatName(before)} />
-                  {#if resale !== 'sold'}<Filled text={tell('resale.moved.back')} seat={seatName(ticket.label)} />{/if}
+                  <Filled text={t('resale.moved')} seat={seatName(before)} />
+                  {#if resale !== 'sold'}<Filled text={t('resale.moved.back')} seat={seatName(ticket.label)} />{/if}
                 </span>
               {/if}
             </span>
@@ -60,7 +61,7 @@
                 disabled={work.busy}
                 onclick={() => work.do(() => takeBack(ticket.id))}
               >
-                {tell('resale.take')}
+                {t('resale.take')}
               </button>
             {/if}
           </li>
@@ -72,11 +73,8 @@
 {/if}
 {#if taken}
   <p class="note good no-print" tabindex="-1" use:focus>
-    {tell('resale.taken')}
-    {#if returnedSeat(order.history, taken)}<Filled
-        text={tell('resale.taken.moved')}
-        seat={seatName(taken.label)}
-      />{/if}
+    {t('resale.taken')}
+    {#if returnedSeat(order.history, taken)}<Filled text={t('resale.taken.moved')} seat={seatName(taken.label)} />{/if}
   </p>
 {/if}
 

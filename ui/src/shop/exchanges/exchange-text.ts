@@ -1,8 +1,7 @@
-// The texts for exchanges, the choice after a cancellation, and resale.
+// The more precise refusals of exchanges, the choice after a cancellation, and resale.
 import type { Problem } from '$lib/api/problem';
 import { sayIf } from '$lib/i18n/words.svelte';
-
-export { tell } from 'texts:exchange';
+import 'texts:exchange';
 
 /** Gives a refusal the code under which these pages have a more precise text for it. */
 export function explained(problem: Problem, isTimed = false): Problem {

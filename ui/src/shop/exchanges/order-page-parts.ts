@@ -2,7 +2,8 @@
 import { client, given, type Schemas } from '$lib/api/client';
 import { isOnResale } from '$domain/orders/items';
 import { hasJustFailed, justIssued } from './outcome';
-import { explained, tell } from './exchange-text';
+import { explained } from './exchange-text';
+import { t } from 'texts:exchange';
 
 export { default as Choice } from './CalledOffChoiceForm.svelte';
 export { default as History } from './ExchangeHistoryList.svelte';
@@ -10,7 +11,7 @@ export { stepLink } from './step-links';
 export { default as Payment } from './ExchangePaymentNotice.svelte';
 export { default as ResaleForm } from './ResaleForm.svelte';
 export { default as Returned } from './ResaleTicketList.svelte';
-export { explained, justIssued, tell };
+export { explained, justIssued, t };
 
 /** What the buyer may do with each valid ticket, by its id. */
 export async function readOptions(
@@ -25,15 +26,13 @@ export async function readOptions(
 
 /** The page's heading and the sentence below it, where "You're booked!" would mislead. */
 export function headline(order: Schemas['Order'], hasChoice: boolean): { title: string; more?: string } | undefined {
-  if (order.exchange_payment?.state === 'pending') return { title: tell('change.pending') };
+  if (order.exchange_payment?.state === 'pending') return { title: t('change.pending') };
   const n = justIssued(order).length;
-  if (hasChoice && n) return { title: tell('choice.changed', { n }), more: tell('choice.changed.more') };
-  if (hasChoice) return { title: tell('choice.title') };
+  if (hasChoice && n) return { title: t('choice.changed', { n }), more: t('choice.changed.more') };
+  if (hasChoice) return { title: t('choice.title') };
   if (order.tickets.every(({ state }) => state !== 'valid'))
-    return order.tickets.some(isOnResale) ? { title: tell('resale.title') } : undefined;
-  if (hasJustFailed(order)) return { title: tell('change.failed') };
+    return order.tickets.some(isOnResale) ? { title: t('resale.title') } : undefined;
+  if (hasJustFailed(order)) return { title: t('change.failed') };
   const isSeason = order.tickets.some(({ id, season_ticket }) => season_ticket && justIssued(order).includes(id));
-  return n
-    ? { title: tell('change.done'), more: tell(isSeason ? 'change.done.season' : 'change.done.more') }
-    : undefined;
+  return n ? { title: t('change.done'), more: t(isSeason ? 'change.done.season' : 'change.done.more') } : undefined;
 }

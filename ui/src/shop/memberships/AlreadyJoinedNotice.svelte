@@ -2,16 +2,16 @@
 <script lang="ts">
   import SignInLinkForm from '$domain/account/SignInLinkForm.svelte';
   import { forgetJoined } from '$domain/memberships/joined.svelte';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
 
   let { organization, showtime }: { organization: string; showtime?: string | undefined } = $props();
 </script>
 
 <div class="stack" data-joined>
-  <SignInLinkForm {showtime} lead={tell('joined')} isMain />
+  <SignInLinkForm {showtime} lead={t('members.joined')} isMain />
   <div>
     <button class="button quiet small" type="button" onclick={() => forgetJoined(organization)}>
-      {tell('member.forget')}
+      {t('members.member.forget')}
     </button>
   </div>
 </div>

@@ -18,7 +18,7 @@
   import { hasJoined } from '$domain/memberships/joined.svelte';
   import MembershipPrice from './MembershipPrice.svelte';
   import { currentMemberships, savingOn } from '$domain/memberships/presale-rules';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
 
   type Props = { contents: BasketContents; lines: Line[]; organization: string; onloaded: () => void };
   let { contents, lines, organization, onloaded }: Props = $props();
@@ -122,7 +122,7 @@
 
 {#if !joined.length && offered.length}
   <div bind:this={section}>
-    <BasketOfferDisclosure title={tell(isJoined ? 'offer.added' : 'offer.title')} isChosen={isJoined}>
+    <BasketOfferDisclosure title={t(isJoined ? 'members.offer.added' : 'members.offer.title')} isChosen={isJoined}>
       {#if isJoined}<AlreadyJoinedNotice {organization} />{/if}
       {#each offered.filter(({ id }) => !hasJoined(id)) as scheme (scheme.id)}
         {@const amount = saving(scheme)}
@@ -130,16 +130,16 @@
           <h2 class="scheme">{inLanguage(scheme.name)} · <MembershipPrice {scheme} /></h2>
           <MembershipBenefitList {scheme} />
           {#if amount}
-            <p><strong><Filled text={tell('offer.saves')} sum={money({ ...scheme.price, amount })} /></strong></p>
+            <p><strong><Filled text={t('members.offer.saves')} sum={money({ ...scheme.price, amount })} /></strong></p>
           {/if}
           <button class="button small" onclick={() => act(() => add(scheme.id))}>
-            {tell('offer.add', { name: inLanguage(scheme.name) })}
+            {t('members.offer.add', { name: inLanguage(scheme.name) })}
           </button>
         </div>
       {/each}
       {#if !isJoined}
         <details bind:open={asksForLink}>
-          <summary>{tell('join.already')}</summary>
+          <summary>{t('members.join.already')}</summary>
           {#if asksForLink}<SignInLinkForm />{/if}
         </details>
       {/if}
@@ -148,7 +148,7 @@
   </div>
 {:else if joined.length}
   <section class="stack" aria-labelledby="basket-membership" bind:this={section}>
-    <h2 id="basket-membership" tabindex="-1">{tell('offer.added')}</h2>
+    <h2 id="basket-membership" tabindex="-1">{t('members.offer.added')}</h2>
     {#each joined as id (id)}
       {@const scheme = schemes.find((one) => one.id === id)}
       <div class="panel" data-joining>
@@ -158,31 +158,33 @@
         {/if}
         {#if without.length && !contents.isChanging}
           <p class="note warn">
-            {tell('offer.added.some', { titles: list([...new Set(without.map(({ title }) => title))]) })}
+            {t('members.offer.added.some', { titles: list([...new Set(without.map(({ title }) => title))]) })}
           </p>
         {/if}
-        <p class="small dim">{without.length ? '' : tell('offer.added.more')} {tell('scheme.once')}</p>
-        <p class="small">{tell('scheme.further')}</p>
+        <p class="small dim">{without.length ? '' : t('members.offer.added.more')} {t('members.scheme.once')}</p>
+        <p class="small">{t('members.scheme.further')}</p>
         {#if blocked?.scheme === id}
           {@const asked = blocked}
           {@const titles = list([...new Set(asked.lines.map(({ title }) => title))])}
           <div class="note warn" role="alert">
-            <p>{tell(asked.isPresale ? 'offer.needed.presale' : 'offer.needed', { titles })}</p>
+            <p>{t(asked.isPresale ? 'members.offer.needed.presale' : 'members.offer.needed', { titles })}</p>
             <div class="row">
               <button class="button small" data-keep onclick={() => act(async () => (blocked = undefined))}>
-                {tell('offer.keep')}
+                {t('members.offer.keep')}
               </button>
               <button class="button quiet small" onclick={() => act(() => release(asked))}>
-                {tell('offer.release')}
+                {t('members.offer.release')}
               </button>
             </div>
           </div>
         {:else}
           <div class="row">
             {#if !isBusy && !contents.isChanging && without.length}
-              <button class="button small" onclick={() => act(() => add(id))}>{tell('offer.all')}</button>
+              <button class="button small" onclick={() => act(() => add(id))}>{t('members.offer.all')}</button>
             {/if}
-            <button class="button quiet small" onclick={() => act(() => remove(id))}>{tell('offer.remove')}</button>
+            <button class="button quiet small" onclick={() => act(() => remove(id))}>
+              {t('members.offer.remove')}
+            </button>
           </div>
         {/if}
       </div>
@@ -192,7 +194,7 @@
 {:else}
   <BookingMemberPicker {contents} {lines} {members} />
   {#if members.length && schemes.length && lines.some(({ item }) => !item.renewal)}
-    <p class="small"><a href="/join?of={organization}&another">{tell('offer.another')}</a></p>
+    <p class="small"><a href="/join?of={organization}&another">{t('members.offer.another')}</a></p>
   {/if}
 {/if}
 

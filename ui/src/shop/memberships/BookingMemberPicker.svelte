@@ -4,7 +4,7 @@
   import type { BasketContents, Line } from '$shop/basket/contents.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import type { Member } from '$domain/memberships/membership-api';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
 
   let { contents, lines, members }: { contents: BasketContents; lines: Line[]; members: Member[] } = $props();
   const singles = $derived(lines.filter(({ hold }) => !hold.package));
@@ -22,7 +22,7 @@
 
 {#if members.length > 1 && singles.length}
   <fieldset data-booking-as>
-    <legend><strong>{tell('offer.whose')}</strong></legend>
+    <legend><strong>{t('members.offer.whose')}</strong></legend>
     {#key problem}
       {#each members as { customer, name } (customer)}
         <label class="check">
@@ -40,5 +40,5 @@
   </fieldset>
 {:else if members[0]}
   {@const [{ organization, name, email }] = members}
-  <p class="small"><a href="/member?of={organization}">{tell('offer.member', { name: name || email })}</a></p>
+  <p class="small"><a href="/member?of={organization}">{t('members.offer.member', { name: name || email })}</a></p>
 {/if}

@@ -4,12 +4,11 @@
   import type { Schemas } from '$lib/api/client';
   import { knownAs } from '$lib/api/kept';
   import { language } from '$lib/i18n/words.svelte';
-  import { t } from 'texts:base';
+  import { t } from 'texts:members';
   import { openGift } from '$domain/memberships/membership-api';
   import GiftMembershipCard from './GiftMembershipCard.svelte';
   import { WhoIsMeant } from './person-choice.svelte';
   import PersonPicker from './PersonPicker.svelte';
-  import { tell } from '$domain/memberships/membership-text';
   import { home, wear } from '$lib/components/brand.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import Title from '$lib/components/Title.svelte';
@@ -38,8 +37,8 @@
   }
 </script>
 
-<Title text={tell('present.title')} />
-<h1 class="no-print">{tell('present.title')}</h1>
+<Title text={t('members.present.title')} />
+<h1 class="no-print">{t('members.present.title')}</h1>
 {#if gift}
   <GiftMembershipCard {gift} url="{location.origin}/member#{token}" isOpened />
   {#if gift.open}
@@ -55,14 +54,14 @@
       {#if who.question}<PersonPicker {who} />{/if}
       {#if work.problem}<ProblemBox problem={work.problem} />{/if}
       <p class="row">
-        <button class="button main" disabled={work.busy}>{tell('present.activate')}</button>
-        <button class="button quiet" type="button" onclick={() => print()}>{tell('present.print')}</button>
+        <button class="button main" disabled={work.busy}>{t('members.present.activate')}</button>
+        <button class="button quiet" type="button" onclick={() => print()}>{t('members.present.print')}</button>
       </p>
       <p class="small"><a href="/privacy?of={gift.scheme.organization}" target="_blank">{t('nav.privacy')}</a></p>
     </form>
   {:else}
     <p class="note" class:good={activatedFor} role="alert">
-      {activatedFor ? tell('present.done', { email: activatedFor }) : tell('present.used')}
+      {activatedFor ? t('members.present.done', { email: activatedFor }) : t('members.present.used')}
     </p>
     <p><a class="button" href={home()}>{t('back.programme')}</a></p>
   {/if}

@@ -5,20 +5,20 @@
   import { inLanguage } from '$lib/components/brand.svelte';
   import GiftPresentationCard from '$shop/payments/GiftPresentationCard.svelte';
   import MembershipBenefitList from './MembershipBenefitList.svelte';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
 
   type Props = { gift: Schemas['GiftMembership']; url: string; isOpened?: boolean };
   let { gift, url, isOpened = false }: Props = $props();
 </script>
 
-<GiftPresentationCard title={tell('present.card')} worth={inLanguage(gift.scheme.name)} message={gift.message}>
+<GiftPresentationCard title={t('members.present.card')} worth={inLanguage(gift.scheme.name)} message={gift.message}>
   <div class="about">
     <MembershipBenefitList scheme={gift.scheme} />
-    <p class="small">{tell('present.months', { n: gift.months })}</p>
+    <p class="small">{t('members.present.months', { n: gift.months })}</p>
   </div>
   <div class="link" class:opened={isOpened}>
     <img src={asAddress(gift.qr_svg)} alt="" />
-    <p class="small">{tell('present.how')}<br /><span translate="no" data-gift-link>{url}</span></p>
+    <p class="small">{t('members.present.how')}<br /><span translate="no" data-gift-link>{url}</span></p>
   </div>
 </GiftPresentationCard>
 

@@ -6,7 +6,7 @@
   import { isOnSale, type Member } from '$domain/memberships/membership-api';
   import MembershipBenefitList from './MembershipBenefitList.svelte';
   import { isValid } from '$domain/memberships/presale-rules';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
   import { inLanguage } from '$lib/components/brand.svelte';
   import Filled from '$lib/components/Filled.svelte';
 
@@ -38,7 +38,7 @@
     </div>
     <div class="row">
       <div>
-        <div class="small">{tell('member.number')}</div>
+        <div class="small">{t('members.member.number')}</div>
         <div class="number" translate="no">{card.number}</div>
       </div>
       {#if card.qr_svg && isGood}<img src={asAddress(card.qr_svg)} alt="" />{/if}
@@ -46,12 +46,12 @@
     <div class="row">
       <strong translate="no">{member.name}</strong>
       <span>
-        <Filled text={tell(validity)} day={until} />
+        <Filled text={t(`members.${validity}`)} day={until} />
       </span>
     </div>
   </div>
   {#if isBrief && isGood}
-    <p><a href="/member?of={member.organization}">{tell('join.card')}</a></p>
+    <p><a href="/member?of={member.organization}">{t('members.join.card')}</a></p>
   {:else if scheme && isGood}<div><MembershipBenefitList {scheme} /></div>{/if}
   {#if scheme && isOnSale(scheme) && card.state !== 'upcoming' && !isCancelled && !(isBrief && isGood)}
     <p>
@@ -60,10 +60,10 @@
         class:main={isReminded || !isGood}
         href="/join?of={scheme.organization}&scheme={scheme.id}&customer={member.customer}"
       >
-        <span><Filled text={tell('member.renew')} price={money(scheme.price, true)} /></span>
+        <span><Filled text={t('members.member.renew')} price={money(scheme.price, true)} /></span>
       </a>
     </p>
-    {#if isGood}<p class="small dim">{tell('member.renew.more')}</p>{/if}
+    {#if isGood}<p class="small dim">{t('members.member.renew.more')}</p>{/if}
   {/if}
 </section>
 

@@ -9,7 +9,7 @@
   import { forgetJoined } from '$domain/memberships/joined.svelte';
   import { keepMemberToken, memberToken } from '$domain/memberships/proof';
   import { cardsOf, isValid } from '$domain/memberships/presale-rules';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
   import { brand, home, houseName, ofHouse, wear } from '$lib/components/brand.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import Title from '$lib/components/Title.svelte';
@@ -74,27 +74,27 @@
   {#if gift}
     {#key gift}<GiftMembershipActivateForm token={gift} />{/key}
   {:else if isLoaded || work.problem}
-    <Title text={tell('member.title')} />
-    <h1>{tell('member.title')}</h1>
+    <Title text={t('members.member.title')} />
+    <h1>{t('members.member.title')}</h1>
     {#if work.problem}
       <ProblemBox problem={work.problem} retry={() => work.do(read)} />
     {:else}
-      {#if isDeadLink}<p class="note warn" role="alert">{tell('member.dead')}</p>{/if}
+      {#if isDeadLink}<p class="note warn" role="alert">{t('members.member.dead')}</p>{/if}
       {#each people as person (person.customer)}
         {#each cardsOf(person.memberships) as card (card.id)}
           <MemberCard {card} member={person} house={houseName()} isReminded={query.get('renew') === card.scheme} />
         {/each}
       {/each}
       {#if people.some(({ packages }) => packages.length) || cards.some(({ state }) => isValid(state))}
-        <p>{tell(cards.some(({ state }) => isValid(state)) ? 'member.device' : 'member.subscriber')}</p>
-        <p><a class="button" class:main={!query.has('renew')} href={home()}>{tell('member.book')}</a></p>
+        <p>{t(cards.some(({ state }) => isValid(state)) ? 'members.member.device' : 'members.member.subscriber')}</p>
+        <p><a class="button" class:main={!query.has('renew')} href={home()}>{t('members.member.book')}</a></p>
       {:else if !cards.length}
-        {#if member}<p class="say">{tell('member.none', { email: member.email })}</p>{/if}
+        {#if member}<p class="say">{t('members.member.none', { email: member.email })}</p>{/if}
         <SignInLinkForm showtime={query.get('show') ?? undefined} />
-        {#if brand()?.sells_memberships}<p><a href="/join{ofHouse()}">{tell('join.title')}</a></p>{/if}
+        {#if brand()?.sells_memberships}<p><a href="/join{ofHouse()}">{t('members.join.title')}</a></p>{/if}
       {/if}
       {#if member && hasToken}
-        <p><button class="button quiet small" type="button" onclick={forget}>{tell('member.forget')}</button></p>
+        <p><button class="button quiet small" type="button" onclick={forget}>{t('members.member.forget')}</button></p>
       {/if}
     {/if}
   {:else}

@@ -3,23 +3,23 @@
   import { money, percent } from '$lib/i18n/format';
   import { inLanguage } from '$lib/components/brand.svelte';
   import type { Scheme } from '$domain/memberships/membership-api';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
 
   let { scheme }: { scheme: Scheme } = $props();
 
   function discountLine({ discount, tickets_per_performance: n = 2 }: Scheme): string {
     if (!discount) return '';
-    if (discount.fixed_price) return tell('benefit.fixed', { n, amount: money(discount.fixed_price, true) });
+    if (discount.fixed_price) return t('members.benefit.fixed', { n, amount: money(discount.fixed_price, true) });
     const amount = discount.amount ? money(discount.amount, true) : percent((discount.basis_points ?? 0) / 1e4, 2);
-    return tell('benefit.discount', { n, amount });
+    return t('members.benefit.discount', { n, amount });
   }
   const lines = $derived(
     [
       discountLine(scheme),
-      scheme.discount && scheme.excluded_events?.length && tell('benefit.exclusions'),
-      scheme.ticket_types?.length && tell('benefit.types'),
-      scheme.waives_fees && tell('benefit.fees'),
-      scheme.free_companion && tell('benefit.companion'),
+      scheme.discount && scheme.excluded_events?.length && t('members.benefit.exclusions'),
+      scheme.ticket_types?.length && t('members.benefit.types'),
+      scheme.waives_fees && t('members.benefit.fees'),
+      scheme.free_companion && t('members.benefit.companion'),
     ].filter(Boolean),
   );
 </script>

@@ -2,17 +2,15 @@
 <script lang="ts">
   import { campaign } from '$lib/api/campaign';
   import { client, given, type Schemas } from '$lib/api/client';
-  import { t } from 'texts:base';
+  import { t } from 'texts:members+paying';
   import PayerForm, { type Placing } from '$shop/order-lines/buying/PayerForm.svelte';
   import type { Member, PricedScheme } from '$domain/memberships/membership-api';
   import MembershipBenefitList from './MembershipBenefitList.svelte';
   import { notePlaced } from '$domain/memberships/joined.svelte';
   import MembershipPrice from './MembershipPrice.svelte';
   import MembershipStartNowField from './MembershipStartNowField.svelte';
-  import { tell } from '$domain/memberships/membership-text';
   import { inLanguage } from '$lib/components/brand.svelte';
   import SaleTerms from '$shop/legal/SaleTerms.svelte';
-  import { tell as tellPaying } from '$shop/payments/words';
   import { here, rename } from '$lib/navigation/router.svelte';
 
   type Props = { organization: string; schemes: PricedScheme[]; member: Member | undefined };
@@ -48,7 +46,7 @@
     return placed;
   }
   const labelFor = (method: string) =>
-    method === 'free' ? tell('join.free') : method === 'transfer' ? tellPaying('pay.transfer') : t('pay');
+    method === 'free' ? t('members.join.free') : method === 'transfer' ? t('pay.transfer') : t('pay');
 </script>
 
 <PayerForm
@@ -60,16 +58,16 @@
   {transfer}
   known={member && query.has('another') ? { email: member.email, name: '' } : member}
   texts={{
-    emailHint: tell(isGift ? 'join.email.gift' : 'join.email'),
+    emailHint: t(isGift ? 'members.join.email.gift' : 'members.join.email'),
     name: t('form.name'),
-    none: tell('join.none'),
+    none: t('members.join.none'),
   }}
   needsCorrection={() => !!start?.finish()}
   {labelFor}
   {place}
 >
   <fieldset class="stack">
-    <legend class="vh">{tell('join.which')}</legend>
+    <legend class="vh">{t('members.join.which')}</legend>
     {#each schemes as one (one.id)}
       <div class="panel">
         {#if schemes.length > 1}
@@ -83,22 +81,22 @@
     {/each}
   </fieldset>
   <fieldset>
-    <legend><strong>{tell('join.for')}</strong></legend>
+    <legend><strong>{t('members.join.for')}</strong></legend>
     <label class="check">
       <input type="radio" name="for" checked={!isGift} onchange={() => choose(id, false)} />
-      {tell('join.self')}
+      {t('members.join.self')}
     </label>
     <label class="check">
       <input type="radio" name="for" checked={isGift} onchange={() => choose(id, true)} />
-      {tell('join.gift')}
+      {t('members.join.gift')}
     </label>
-    {#if isGift}<div class="small dim">{tell('join.gift.more')}</div>{:else}<div class="small">
-        {tell('scheme.further')}
+    {#if isGift}<div class="small dim">{t('members.join.gift.more')}</div>{:else}<div class="small">
+        {t('members.scheme.further')}
       </div>{/if}
   </fieldset>
   {#if isGift}
     <div class="field">
-      <label for="message">{tellPaying('shop.message')} <span class="dim">({t('optional')})</span></label>
+      <label for="message">{t('shop.message')} <span class="dim">({t('optional')})</span></label>
       <textarea
         class="input"
         id="message"
@@ -106,13 +104,13 @@
         maxlength={MESSAGE_MAX}
         aria-describedby="message-about"
         bind:value={message}></textarea>
-      <span class="hint" id="message-about">{tellPaying('shop.message.hint', { n: MESSAGE_MAX })}</span>
+      <span class="hint" id="message-about">{t('shop.message.hint', { n: MESSAGE_MAX })}</span>
     </div>
   {/if}
   <MembershipStartNowField bind:this={start} {organization} {isGift} />
   {#snippet terms(button)}
     {@render button()}
-    <p class="small dim">{tell('scheme.once')}</p>
+    <p class="small dim">{t('members.scheme.once')}</p>
     <SaleTerms {organization} hasGift={false} />
   {/snippet}
 </PayerForm>

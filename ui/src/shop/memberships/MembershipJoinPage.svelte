@@ -1,13 +1,12 @@
 <!-- Buying, renewing or giving a membership without tickets. -->
 <script lang="ts">
   import { basketItems } from '$shop/basket/store.svelte';
-  import { t } from 'texts:base';
+  import { t } from 'texts:members';
   import TicketlessPurchaseLayout from '$shop/order-lines/buying/TicketlessPurchaseLayout.svelte';
   import AlreadyJoinedNotice from './AlreadyJoinedNotice.svelte';
   import { type Member, type PricedScheme, readMember, readSchemes } from '$domain/memberships/membership-api';
   import { hasJoined } from '$domain/memberships/joined.svelte';
   import { currentMemberships } from '$domain/memberships/presale-rules';
-  import { tell } from '$domain/memberships/membership-text';
   import { ofHouse } from '$lib/components/brand.svelte';
   import { here } from '$lib/navigation/router.svelte';
   import MembershipJoinForm from './MembershipJoinForm.svelte';
@@ -19,7 +18,7 @@
   let wantsAnother = $state(query.has('gift'));
   const isMember = $derived(currentMemberships(member).length > 0);
   const isJoined = $derived(!isMember && schemes.some(({ id }) => hasJoined(id)));
-  const title = $derived(isJoined || member?.memberships.length ? t('nav.join') : tell('join.title'));
+  const title = $derived(isJoined || member?.memberships.length ? t('nav.join') : t('members.join.title'));
 
   async function read(organization: string | undefined): Promise<boolean> {
     [schemes, member] = await Promise.all([
@@ -30,21 +29,24 @@
   }
 </script>
 
-<TicketlessPurchaseLayout offering="sells_memberships" {title} none={tell('join.none')} {read}>
+<TicketlessPurchaseLayout offering="sells_memberships" {title} none={t('members.join.none')} {read}>
   {#snippet lead(organization)}
     {#if isJoined && organization && !wantsAnother}<AlreadyJoinedNotice {organization} />
-    {:else}<p>{tell(isJoined ? 'joined' : 'join.already')} <a href="/member{ofHouse()}">{tell('join.card')}</a></p>{/if}
+    {:else}<p>
+        {t(isJoined ? 'members.joined' : 'members.join.already')}
+        <a href="/member{ofHouse()}">{t('members.join.card')}</a>
+      </p>{/if}
   {/snippet}
   {#snippet children(organization)}
     {#if isJoined && !wantsAnother}
       <p>
         <button class="button quiet small" type="button" onclick={() => (wantsAnother = true)}>
-          {tell('joined.another')}
+          {t('members.joined.another')}
         </button>
       </p>
     {:else}
       {#if !isJoined && !isMember && basketItems().some((item) => item.organization === organization)}
-        <p class="note">{tell('join.basket')} <a href="/basket">{tell('join.basket.go')}</a></p>
+        <p class="note">{t('members.join.basket')} <a href="/basket">{t('members.join.basket.go')}</a></p>
       {/if}
       <MembershipJoinForm {organization} {schemes} {member} />
     {/if}

@@ -2,9 +2,9 @@
   import { money } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
   import type { PricedScheme } from '$domain/memberships/membership-api';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
 
   let { scheme }: { scheme: PricedScheme } = $props();
 </script>
 
-<Filled text={tell('scheme.price', { n: scheme.months ?? 12 })} price={money(scheme.price, true)} />
+<Filled text={t('members.scheme.price', { n: scheme.months ?? 12 })} price={money(scheme.price, true)} />

@@ -1,6 +1,6 @@
 <!-- The right to withdraw from a membership. Savings may only be set off if the buyer has asked for an immediate start. -->
 <script lang="ts">
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
 
   let { organization, isGift = false }: { organization: string; isGift?: boolean } = $props();
   const id = $props.id();
@@ -16,7 +16,7 @@
 </script>
 
 <div class="small">
-  <a href="/withdraw?of={organization}" target="_blank">{tell('offer.withdrawal')}</a>
+  <a href="/withdraw?of={organization}" target="_blank">{t('members.offer.withdrawal')}</a>
   {#if !isGift}
     <label class="check">
       <input
@@ -27,9 +27,9 @@
         bind:this={box}
         onchange={() => (isMissing = false)}
       />
-      {tell('start')}
+      {t('members.start')}
     </label>
-    {#if isMissing}<p {id} class="note bad">{tell('start.missing')}</p>{/if}
+    {#if isMissing}<p {id} class="note bad">{t('members.start.missing')}</p>{/if}
   {/if}
 </div>
 

@@ -1,7 +1,7 @@
 <!-- Asks who is meant. The server only gives names to somebody who has proved the address. -->
 <script lang="ts">
   import type { Answer, WhoIsMeant } from './person-choice.svelte';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
 
   let { who }: { who: WhoIsMeant } = $props();
   const group = $props.id();
@@ -24,14 +24,14 @@
 {/snippet}
 
 <fieldset class="note warn" tabindex="-1" bind:this={fieldset} data-who>
-  <legend><strong>{tell('who.title')}</strong> {tell('who.lead')}</legend>
+  <legend><strong>{t('members.who.title')}</strong> {t('members.who.lead')}</legend>
   {#each known as { id, name } (id)}
     {@render choice(name, { if_name_differs: 'same_person', name })}
   {:else}
-    {@render choice(tell('who.same'), { if_name_differs: 'same_person' })}
+    {@render choice(t('members.who.same'), { if_name_differs: 'same_person' })}
   {/each}
-  {@render choice(tell('who.other', { name: who.typed().name.trim() }), { if_name_differs: 'other_person' })}
-  <p class="small">{tell('who.correct')}</p>
+  {@render choice(t('members.who.other', { name: who.typed().name.trim() }), { if_name_differs: 'other_person' })}
+  <p class="small">{t('members.who.correct')}</p>
 </fieldset>
 
 <style>

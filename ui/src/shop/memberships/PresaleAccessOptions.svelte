@@ -3,7 +3,7 @@
   import SignInLinkForm from '$domain/account/SignInLinkForm.svelte';
   import { now } from '$lib/api/now.svelte';
   import { problemOf, told } from '$lib/api/problem';
-  import { t } from 'texts:base';
+  import { t } from 'texts:members';
   import { inLanguage } from '$lib/components/brand.svelte';
   import AlreadyJoinedNotice from './AlreadyJoinedNotice.svelte';
   import type { PricedScheme } from '$domain/memberships/membership-api';
@@ -11,7 +11,6 @@
   import { hasJoined, hasJoinedFor } from '$domain/memberships/joined.svelte';
   import MembershipPrice from './MembershipPrice.svelte';
   import { hasBegun, presalesOf, type Sale } from '$domain/memberships/presale-rules';
-  import { tell } from '$domain/memberships/membership-text';
 
   type Props = {
     sale: Sale;
@@ -33,7 +32,7 @@
   async function useCode(submitted: SubmitEvent): Promise<void> {
     submitted.preventDefault();
     try {
-      wrong = (await oncode(code.trim())) ? '' : tell('presale.code.wrong');
+      wrong = (await oncode(code.trim())) ? '' : t('members.presale.code.wrong');
     } catch (error) {
       wrong = told(problemOf(error));
     }
@@ -49,18 +48,18 @@
       <MembershipBenefitList {scheme} />
       {#if onjoin && hasBegun(presale.from, now())}
         <button class="button" class:main={!isJoined} type="button" onclick={() => onjoin(scheme.id)}>
-          {tell('presale.join')}
+          {t('members.presale.join')}
         </button>
       {:else}
-        <p class="small">{tell('presale.join.first')}</p>
-        <a class="button" href="/join?of={sale.organization}&scheme={scheme.id}">{tell('join.title')}</a>
+        <p class="small">{t('members.presale.join.first')}</p>
+        <a class="button" href="/join?of={sale.organization}&scheme={scheme.id}">{t('members.join.title')}</a>
       {/if}
     </section>
   {/if}
 {/each}
 {#if presales.some(({ voucher }) => voucher)}
   <form class="field" onsubmit={useCode}>
-    <label for={id}>{tell('presale.code')}</label>
+    <label for={id}>{t('members.presale.code')}</label>
     <div class="row">
       <input
         {id}
@@ -81,7 +80,7 @@
 {/if}
 {#if !isJoined && presales.some(({ voucher }) => !voucher)}
   <section>
-    <h3>{tell('presale.already')}</h3>
+    <h3>{t('members.presale.already')}</h3>
     <SignInLinkForm {showtime} />
   </section>
 {/if}

@@ -5,7 +5,7 @@
   import { seatsLink } from '$lib/navigation/router.svelte';
   import { hasBegun, presalesOf, type Sale } from '$domain/memberships/presale-rules';
   import PresaleTimetable from './PresaleTimetable.svelte';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
 
   type Props = {
     sale: Sale & { queue?: boolean | null; starts_at?: string };
@@ -16,7 +16,7 @@
   let { sale, zone, isMain = false }: Props = $props();
   const [first] = $derived(presalesOf(sale, now()));
   const isOpen = $derived(hasBegun(first?.from, now()));
-  const text = $derived(tell(isOpen ? 'presale.book' : 'presale.ways'));
+  const text = $derived(t(isOpen ? 'members.presale.book' : 'members.presale.ways'));
 </script>
 
 {#if first}

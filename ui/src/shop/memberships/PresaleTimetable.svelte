@@ -5,16 +5,18 @@
   import { inLanguage } from '$lib/components/brand.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { hasBegun, presalesOf, type Sale } from '$domain/memberships/presale-rules';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
 
   type Props = { sale: Sale; zone: string; namesGeneralSale?: boolean };
   let { sale, zone, namesGeneralSale = true }: Props = $props();
   const rows = $derived([
     ...presalesOf(sale, now()).map(({ scheme, voucher, name, from }) => ({
-      who: tell(`presale.${voucher ? 'voucher' : scheme ? 'scheme' : 'package'}`, { name: inLanguage(name ?? '') }),
+      who: t(`members.presale.${voucher ? 'voucher' : scheme ? 'scheme' : 'package'}`, {
+        name: inLanguage(name ?? ''),
+      }),
       from,
     })),
-    ...(namesGeneralSale && sale.on_sale_from ? [{ who: tell('presale.everyone'), from: sale.on_sale_from }] : []),
+    ...(namesGeneralSale && sale.on_sale_from ? [{ who: t('members.presale.everyone'), from: sale.on_sale_from }] : []),
   ]);
   // Several codes may have a presale, and buyers cannot tell them apart.
   const distinct = $derived(rows.filter((row) => row === rows.find(({ who }) => who === row.who)));
@@ -24,7 +26,10 @@
   {#each distinct as { who, from } (who)}
     <li>
       <b>{who}:</b>
-      <Filled text={tell(hasBegun(from, now()) ? 'presale.now' : 'presale.from')} when={dayAndTime(from, zone)} />
+      <Filled
+        text={t(hasBegun(from, now()) ? 'members.presale.now' : 'members.presale.from')}
+        when={dayAndTime(from, zone)}
+      />
     </li>
   {/each}
 </ul>

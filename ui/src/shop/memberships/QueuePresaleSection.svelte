@@ -6,7 +6,7 @@
   import { presalesOf } from '$domain/memberships/presale-rules';
   import PresaleTimetable from './PresaleTimetable.svelte';
   import PresaleAccessOptions from './PresaleAccessOptions.svelte';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
 
   let { access, zone, onchange }: { access: Access; zone: string; onchange: () => void } = $props();
   const { sale } = $derived(access);
@@ -23,7 +23,7 @@
 
 {#if first}
   <section class="stack" data-presale>
-    <h2>{tell('presale.title')}</h2>
+    <h2>{t('members.presale.title')}</h2>
     <PresaleTimetable {sale} {zone} />
     {#if access.from !== first.from}<PresaleAccessOptions {sale} schemes={access.schemes} oncode={useCode} />{/if}
   </section>

@@ -12,7 +12,7 @@
   import type { SeatAccess } from './seat-page-parts';
   import PresaleTimetable from './PresaleTimetable.svelte';
   import PresaleAccessOptions from './PresaleAccessOptions.svelte';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
 
   let { selection, access }: { selection: Selection; access: SeatAccess } = $props();
   const { showtime, hold, season } = $derived(selection);
@@ -51,29 +51,34 @@
 {#if isWaiting}
   <div class="note warn" data-presale>
     <h2>
-      {#if access.from}<Filled text={tell('presale.yours')} when={dayAndTime(access.from, zone)} />
-      {:else}{tell(hasBegun(presales[0]?.from, now()) ? 'presale.open' : 'presale.title')}{/if}
+      {#if access.from}<Filled text={t('members.presale.yours')} when={dayAndTime(access.from, zone)} />
+      {:else}{t(hasBegun(presales[0]?.from, now()) ? 'members.presale.open' : 'members.presale.title')}{/if}
     </h2>
     <PresaleTimetable sale={showtime} {zone} />
     {#if access.from !== presales[0]?.from}
-      {#if isJoined}<p>{tell('joined')}</p>{/if}
+      {#if isJoined}<p>{t('members.joined')}</p>{/if}
       <button class="button main small" type="button" onclick={() => dialog?.showModal()}>
-        {tell(isJoined ? 'link.send' : 'presale.ways')}
+        {t(isJoined ? 'members.link.send' : 'members.presale.ways')}
       </button>
     {/if}
   </div>
 {:else if joining}
   <p class="own" data-joining>
-    <Filled text={tell('presale.joining', { name: inLanguage(joining.name) })} price={money(joining.price, true)} />
+    <Filled
+      text={t('members.presale.joining', { name: inLanguage(joining.name) })}
+      price={money(joining.price, true)}
+    />
     {#if presales.length && !hold}
-      <button class="button quiet small" type="button" onclick={() => join('')}>{tell('presale.joining.undo')}</button>
+      <button class="button quiet small" type="button" onclick={() => join('')}>
+        {t('members.presale.joining.undo')}
+      </button>
     {/if}
   </p>
 {:else if season && presales.length && access.chosen.code}
   <p class="own">
-    {tell('presale.in')}
+    {t('members.presale.in')}
     <button class="button quiet small" type="button" onclick={() => dialog?.showModal()}>
-      {tell('presale.code.change')}
+      {t('members.presale.code.change')}
     </button>
   </p>
 {/if}
@@ -82,24 +87,24 @@
     {@const values = { name: inLanguage(one.name), n: one.tickets_left }}
     {#if one.discount || one.ticket_types.length}
       <p class="own" data-allowance>
-        {#if one.tickets_left}{tell('presale.left', values)}
+        {#if one.tickets_left}{t('members.presale.left', values)}
         {:else}
           {#await access.findOtherMember() then other}
-            {other ? tell('presale.left.other', { ...values, other }) : tell('presale.left.none', values)}
+            {other ? t('members.presale.left.other', { ...values, other }) : t('members.presale.left.none', values)}
           {/await}
         {/if}
       </p>
     {/if}
-    {#if one.free_companion}<p class="own">{tell('presale.companion', values)}</p>{/if}
+    {#if one.free_companion}<p class="own">{t('members.presale.companion', values)}</p>{/if}
   {/each}
 {/if}
 {#if presales.length}
   <dialog class="sheet" bind:this={dialog} aria-labelledby="presale-title">
     <div class="stack">
       <div class="row head">
-        <h2 id="presale-title">{tell('presale.title')}</h2>
+        <h2 id="presale-title">{t('members.presale.title')}</h2>
         <button class="button quiet small" type="button" onclick={() => dialog?.close()}>
-          {tell('presale.close')}
+          {t('members.presale.close')}
         </button>
       </div>
       <PresaleAccessOptions sale={showtime} schemes={access.schemes} onjoin={join} oncode={useCode} />

@@ -6,7 +6,7 @@
   import { type Member, readHousehold } from '$domain/memberships/membership-api';
   import { memberToken } from '$domain/memberships/proof';
   import { cardsOf } from '$domain/memberships/presale-rules';
-  import { tell } from '$domain/memberships/membership-text';
+  import { t } from 'texts:members';
   import { brandOf } from '$lib/components/brand.svelte';
   import RenewalInvitationNotice from '$shop/subscriptions/RenewalInvitationNotice.svelte';
   import MemberCard from '$shop/memberships/MemberCard.svelte';
@@ -39,7 +39,7 @@
 {#await readMembers(records) then members}
   {#if members.length}
     <section class="stack" data-memberships>
-      <h2>{tell('member.cards')}</h2>
+      <h2>{t('members.member.cards')}</h2>
       {#each members as member (member.customer)}
         {#await brandOf(member.organization) then house}
           {#each cardsOf(member.memberships) as card (card.id)}

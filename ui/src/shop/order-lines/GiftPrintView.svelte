@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import Voucher from '$shop/payments/Voucher.svelte';
-  import { tell } from '$shop/payments/words';
+  import { t } from 'texts:paying';
   import { lineName } from '$domain/order-lines/lines';
 
   let { line, back }: { line: Schemas['OrderLine']; back: string } = $props();
@@ -18,10 +18,10 @@
       />{/await}
   {:else}<Voucher value={line.price} message={line.gift?.message ?? ''} code={line.gift?.code ?? undefined} />{/if}
   <p class="row no-print">
-    <button class="button main" type="button" onclick={() => print()}>{tell('gift.print')}</button>
-    <a class="button" href={back}>{tell('gift.back')}</a>
+    <button class="button main" type="button" onclick={() => print()}>{t('gift.print')}</button>
+    <a class="button" href={back}>{t('gift.back')}</a>
   </p>
-  {#if !url}<p class="small dim no-print">{tell('gift.secret')}</p>{/if}
+  {#if !url}<p class="small dim no-print">{t('gift.secret')}</p>{/if}
 </div>
 
 <style>

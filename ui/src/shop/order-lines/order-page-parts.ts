@@ -2,4 +2,4 @@
 export { default as LinesOrder } from './TicketlessOrderView.svelte';
 export { default as Section } from './OrderLinesSection.svelte';
 export { default as ToCollect } from './ExtrasToCollectNotice.svelte';
-export { tell } from 'texts:lines';
+export { t } from 'texts:lines';

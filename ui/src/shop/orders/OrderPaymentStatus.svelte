@@ -172,13 +172,13 @@
   <div class="note {payment?.declined ? 'bad' : 'warn'}" role="status">
     {#if isConfirming}
       <p>
-        {ofGift?.tell('gift.confirming') ?? onlyLines?.tell('lines.order.confirming') ?? t('order.confirming.more')}
+        {ofGift?.tell('gift.confirming') ?? onlyLines?.t('lines.order.confirming') ?? t('order.confirming.more')}
       </p>
     {:else if payment?.page}
       <p>
         {payment.declined
           ? t('order.declined.more')
-          : (ofGift?.tell('gift.unpaid') ?? onlyLines?.tell('lines.order.unpaid') ?? t('order.unpaid.more'))}
+          : (ofGift?.tell('gift.unpaid') ?? onlyLines?.t('lines.order.unpaid') ?? t('order.unpaid.more'))}
         {#if payment.pays_until}<Filled text={t('order.until')} time={time(payment.pays_until, ownZone)} />{/if}
       </p>
       {#if order.buyer.email}<p>{t('order.unpaid.email', { email: order.buyer.email })}</p>{/if}
@@ -204,7 +204,7 @@
       {#if order.history.some(({ step }) => step === 'lapsed') && !order.transfer}<strong>
           {t('order.lapsed')}.
         </strong>{/if}
-      {onlyLines?.tell('lines.order.ended') ?? paying?.endOf(order) ?? t(more)}
+      {onlyLines?.t('lines.order.ended') ?? paying?.endOf(order) ?? t(more)}
       {reasons}
     </p>
     {#if !onlyLines}<p class="row">

@@ -13,13 +13,13 @@
   let { open, order, zone }: { open: OpenOrder; order: Schemas['Order']; zone: string } = $props();
   const { paying, changes } = $derived(open);
   const heading = $derived.by(() => {
-    if (open.lines && order.refunds.every(({ donated }) => donated)) return open.lines.tell('lines.donation');
+    if (open.lines && order.refunds.every(({ donated }) => donated)) return open.lines.t('lines.donation');
     if (paying?.isOnlyDeducted(order)) return paying.tell('heading.deducted');
     return paying?.isOnlyCredited(order.refunds) ? paying.tell('heading.credit') : t('refunds');
   });
 
   function reasonOf({ exchange, resale, tickets, lines }: Refund): string {
-    if (changes && (exchange || resale)) return changes.tell(resale ? 'resale.refund' : 'change.refund');
+    if (changes && (exchange || resale)) return changes.t(resale ? 'resale.refund' : 'change.refund');
     const places = tickets.length ? [t('places.n', { n: tickets.length })] : [];
     return [...places, ...refundedLines(order, lines).map(({ name }) => name)].join(' · ');
   }
@@ -51,9 +51,9 @@
             {#if refund.donated}
               <div class="row">
                 <strong class="num"><Exact text={money(refund.donated)} /></strong>
-                {#if open.lines}<span class="tag ok">{open.lines.tell('lines.donated')}</span>{/if}
+                {#if open.lines}<span class="tag ok">{open.lines.t('lines.donated')}</span>{/if}
               </div>
-              {#if open.lines}<div>{open.lines.tell('lines.donated.thanks')}</div>{/if}
+              {#if open.lines}<div>{open.lines.t('lines.donated.thanks')}</div>{/if}
             {:else if paying && refund.deducted}<paying.Deducted {refund} deducted={refund.deducted} />
             {:else if paidBack(refund).amount || !total.amount}
               <div class="row">

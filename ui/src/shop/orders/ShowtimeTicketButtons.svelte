@@ -82,14 +82,14 @@
   {#if open.allowsExtras(showtime.id)}{@render opens('extras', t('extras.add'))}{/if}
   {#if changes && open.allows('exchange', showtime, valid) && !open.allows('choice', showtime)}
     <a class="button small" href="/o/{order.id}?change={showtime.id}{open.token && `#${open.token}`}">
-      {changes.tell(showtime.timed_entry ? 'change.open.slot' : 'change.open')}
+      {changes.t(showtime.timed_entry ? 'change.open.slot' : 'change.open')}
     </a>
   {/if}
-  {#if changes && open.allows('resale', showtime, valid)}{@render opens('resale', changes.tell('resale.open'))}{/if}
+  {#if changes && open.allows('resale', showtime, valid)}{@render opens('resale', changes.t('resale.open'))}{/if}
   {#if returnable.length}{@render opens('refund', refundLabel)}{/if}
 </div>
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
-{#if changes && hasUsedUpExchanges}<p class="small no-print">{changes.tell('change.used_up')}</p>{/if}
+{#if changes && hasUsedUpExchanges}<p class="small no-print">{changes.t('change.used_up')}</p>{/if}
 {#if form === 'resale' && changes && options}
   <changes.ResaleForm
     {order}

@@ -45,7 +45,7 @@
       <span class="tag warn">{t('ticket.no_entry')}</span>
     {:else if open.changes && justIssued.length && justIssued.length < open.tickets.length}
       <span class="tag no-print" class:ok={isNew}>
-        {open.changes.tell(isNew ? 'change.ticket.new' : 'change.ticket.same')}
+        {open.changes.t(isNew ? 'change.ticket.new' : 'change.ticket.same')}
       </span>
     {/if}
     {#if ticket.inside_since}

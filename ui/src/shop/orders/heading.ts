@@ -39,10 +39,10 @@ export function headingOf(
   if (order.refunds.some(({ state }) => state === 'failed')) return t('order.refund_failed');
   if (headline) return headline;
   if (order.state === 'partly_refunded' && usable.length && !order.unpaid) return t('order.tickets.yours');
-  if (lines && !usable.length && isDonated(order)) return lines.tell('lines.donated.thanks');
+  if (lines && !usable.length && isDonated(order)) return lines.t('lines.donated.thanks');
   if (season && !usable.length && seasonTickets.length && season.hasEnded(seasonTickets))
-    return season.tell('season.ended.title');
-  if (onlyLines && order.state === 'paid') return onlyLines.tell('lines.order.paid');
+    return season.t('season.ended.title');
+  if (onlyLines && order.state === 'paid') return onlyLines.t('lines.order.paid');
   const ofPayment = paying?.headingOf(order);
   if (ofPayment) return ofPayment;
   if (order.state === 'pending') return whilePending(order.payments[0]);

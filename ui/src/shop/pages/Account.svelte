@@ -43,6 +43,7 @@
   let alone = $state(false);
 
 
+  let isDeleted = $state(false);
   async function look(): Promise<void> {
     account = (await checkSession()).hasAccount ? await given(client.GET('/api/v1/account')).catch(() => undefined) : undefined;
     sessions = account ? (await given(client.GET('/api/v1/sessions'))).items : [];
@@ -98,6 +99,7 @@
 
 <Title text={say('account')} />
 <h1>{say('account')}</h1>
+{#if isDeleted && !account}<p class="note" role="status">{tell('data.deleted')}</p>{/if}
 {#if work.problem?.code === 'sign-in-failed' && asksCode}
   <div class="note bad" role="alert"><h2>{tell('factor.wrong')}</h2><p>{tell('factor.wrong.more')}</p></div>
 {:else if work.problem?.code === 'sign-in-failed' && byPasskey}
@@ -144,7 +146,7 @@
   <Passkeys {account} changed={look} />
   <SecondFactor {account} changed={look} />
   <Access />
-  <Data gone={look} />
+  <Data gone={() => { isDeleted = true; return look(); }} />
   </div></div>
 {:else if looked && asksCode}
   <p class="say">{tell('factor.ask')}</p>

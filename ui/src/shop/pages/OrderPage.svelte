@@ -115,7 +115,7 @@
   />{/snippet}
 {#snippet refunds(order: Schemas['Order'])}<OrderRefundList {open} {order} {zone} />{/snippet}
 
-<Title text={ticketId && event ? event.title : changing && changes ? changes.tell('change.title') : heading} />
+<Title text={ticketId && event ? event.title : changing && changes ? changes.t('change.title') : heading} />
 {#if problem}
   <div class="wrap unknown">
     {#if ticketId && problem.status === 409}

@@ -4,7 +4,7 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { type Money, money } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
-  import { tell } from './words';
+  import { t } from 'texts:paying';
 
   /** `children` name the voucher, where the balance stands by itself. */
   let { order, code, children }: { order: Schemas['Order']; code: string; children?: Snippet } = $props();
@@ -24,7 +24,7 @@
     <div class:note={children} data-credit-left>
       {@render children?.()}
       <strong>
-        {#if left.amount}<Filled text={tell('credited.left')} sum={money(left)} />{:else}{tell('credited.spent')}{/if}
+        {#if left.amount}<Filled text={t('credited.left')} sum={money(left)} />{:else}{t('credited.spent')}{/if}
       </strong>
     </div>
   {/if}

@@ -3,7 +3,7 @@
   import type { Schemas } from '$lib/api/client';
   import { money, sum } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
-  import { tell } from './words';
+  import { t } from 'texts:paying';
 
   type Props = {
     credit: Pick<Schemas['CustomerCredit'], 'balance'>[];
@@ -16,8 +16,8 @@
 </script>
 
 <div class="note good">
-  <p><Filled text={tell('own_credit')} amount={money(sum(balances, currency))} /></p>
-  <button class="button small" type="button" disabled={busy} onclick={onuse}>{tell('own_credit.use')}</button>
+  <p><Filled text={t('own_credit')} amount={money(sum(balances, currency))} /></p>
+  <button class="button small" type="button" disabled={busy} onclick={onuse}>{t('own_credit.use')}</button>
 </div>
 
 <style>

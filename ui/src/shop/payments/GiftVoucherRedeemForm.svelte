@@ -6,7 +6,7 @@
   import { codeIn } from './codes';
   import { redeem } from './redeem';
   import RedeemedGiftVoucherList from './RedeemedGiftVoucherList.svelte';
-  import { tell } from './words';
+  import { t } from 'texts:paying';
 
   type Props = { quote: Quote; options: Schemas['PaymentOptions']; organization: string };
   let { quote, options, organization }: Props = $props();
@@ -27,12 +27,12 @@
   async function add(): Promise<void> {
     if (isBusy) return;
     const code = codeIn(typed);
-    if (!code) return show({ said: '', error: tell('redeem.missing') });
+    if (!code) return show({ said: '', error: t('redeem.missing') });
     [isBusy, said, error] = [true, '', ''];
     const answer = await redeem(quote, organization, code);
     isBusy = false;
     if (answer?.isAdded) [typed, said] = ['', answer.text];
-    else await show({ said: '', error: answer?.text ?? tell('gift.unknown') });
+    else await show({ said: '', error: answer?.text ?? t('gift.unknown') });
   }
 
   /** Redeems a code that was typed and left in the field. Says whether the buyer has to look again before paying. */
@@ -47,7 +47,7 @@
 <RedeemedGiftVoucherList {quote} {options} {organization} onremoved={show} />
 <div>
   <details bind:open={isOpen}>
-    <summary>{tell(quote.usesOnlyCredit ? 'redeem.have' : 'redeem.another')}</summary>
+    <summary>{t(quote.usesOnlyCredit ? 'redeem.have' : 'redeem.another')}</summary>
     <form
       class="stack"
       onsubmit={(submitted) => {
@@ -56,7 +56,7 @@
       }}
     >
       <div class="field">
-        <label for="gift-code">{tell('gift.code')}</label>
+        <label for="gift-code">{t('gift.code')}</label>
         <input
           id="gift-code"
           bind:this={field}
@@ -71,10 +71,10 @@
         />
         {#if error}
           <span class="wrong" id="gift-wrong" role="alert">{error}</span>
-          {#if typed.trim()}<span class="hint">{tell('redeem.without')}</span>{/if}
+          {#if typed.trim()}<span class="hint">{t('redeem.without')}</span>{/if}
         {/if}
       </div>
-      <button class="button small">{tell('redeem')}</button>
+      <button class="button small">{t('redeem')}</button>
     </form>
   </details>
   <div role="status">

@@ -3,7 +3,7 @@
   import { money } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
   import { balanceOf } from './codes';
-  import { tell } from './words';
+  import { t } from 'texts:paying';
 
   let { organization, code }: { organization: string; code: string } = $props();
   // Props are read again with every new quote, but a derived value only changes with the code.
@@ -12,6 +12,6 @@
 
 {#await balanceOf(organization, sameCode) then found}
   {#if found?.withheld}
-    <p class="small dim"><Filled text={tell('balance.withheld.rest')} sum={money(found.withheld)} /></p>
+    <p class="small dim"><Filled text={t('balance.withheld.rest')} sum={money(found.withheld)} /></p>
   {/if}
 {/await}

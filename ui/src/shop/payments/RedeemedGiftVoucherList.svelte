@@ -4,11 +4,11 @@
   import { told } from '$lib/api/problem';
   import type { Quote } from '$shop/basket/quote.svelte';
   import { money } from '$lib/i18n/format';
-  import { t } from 'texts:base';
+  import { t } from 'texts:paying';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import GiftVoucherWithheldNotice from './GiftVoucherWithheldNotice.svelte';
-  import { tell } from './words';
+  import './paying.css';
 
   type Props = {
     quote: Quote;
@@ -23,7 +23,7 @@
   async function remove(code: string): Promise<void> {
     if (isBusy) return;
     isBusy = true;
-    const said = tell(quote.creditCodes.includes(code) ? 'own_credit.removed' : 'redeem.removed');
+    const said = t(quote.creditCodes.includes(code) ? 'own_credit.removed' : 'redeem.removed');
     const refusal = await quote.use({ gifts: quote.gifts.filter((other) => other !== code) });
     isBusy = false;
     onremoved(refusal ? { said: '', error: told(refusal) } : { said, error: '' });
@@ -38,19 +38,19 @@
         <li data-gift>
           <div class="line">
             <span>
-              {isCredit ? tell('heading.credit') : t('gift')}<br />
+              {isCredit ? t('heading.credit') : t('gift')}<br />
               <span class="small dim"><Exact text={code} /></span>
             </span>
             <span class="num">−<Exact text={money(amount)} /></span>
           </div>
           <div class="row small">
             <span class="dim">
-              <Filled text={tell(isCredit ? 'own_credit.left' : 'redeem.left')} sum={money(left)} />
+              <Filled text={t(isCredit ? 'own_credit.left' : 'redeem.left')} sum={money(left)} />
             </span>
             <button
               class="button quiet small"
               type="button"
-              aria-label={tell(isCredit ? 'own_credit.remove' : 'redeem.remove', { code })}
+              aria-label={t(isCredit ? 'own_credit.remove' : 'redeem.remove', { code })}
               onclick={() => remove(code)}
             >
               {t('remove')}
@@ -62,7 +62,7 @@
     </ul>
     <table class="receipt">
       <tbody>
-        <tr class="all"><th scope="row">{tell('due')}</th><td data-due><Exact text={money(options.due)} /></td></tr>
+        <tr class="all"><th scope="row">{t('due')}</th><td data-due><Exact text={money(options.due)} /></td></tr>
       </tbody>
     </table>
   </div>

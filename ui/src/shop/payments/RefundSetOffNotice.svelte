@@ -2,16 +2,15 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
-  import { t } from 'texts:base';
+  import { t } from 'texts:paying';
   import Exact from '$lib/components/Exact.svelte';
-  import { tell } from './words';
 
   let { refund, deducted }: { refund: Schemas['Refund']; deducted: Schemas['Money'] } = $props();
   const rest = $derived({ ...deducted, amount: refund.amount.amount - deducted.amount });
 </script>
 
 <div class="row">
-  <strong class="num"><Exact text={money(deducted)} /></strong><span class="tag ok">{tell('deducted')}</span>
+  <strong class="num"><Exact text={money(deducted)} /></strong><span class="tag ok">{t('deducted')}</span>
 </div>
 {#if rest.amount}
   <div class="row">

@@ -6,10 +6,9 @@
   import { sayIf } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { describe } from '$admin/identity/audit/changes';
-  import { word as auditWord } from '$admin/identity/audit/words';
   import type { Review } from './review.svelte';
   import { canInclude, type Row, statusOf, when } from './preview-rows';
-  import { t } from 'texts:admin-changes';
+  import { t } from 'texts:admin-changes+admin+admin-audit';
 
   type Props = { row: Row; review: Review; showsTitle: boolean; detail?: Snippet<[Row]> };
   let { row, review, showsTitle, detail }: Props = $props();
@@ -65,12 +64,12 @@
     <td class="n" data-name={t('change.sold')}>{row.sold.toLocaleString(locale())}</td>
     <td class="whole values">
       {#each showsAll ? changes : changes.slice(0, SHOWN_MAX) as { label, values }, index (index)}
-        <div><span class="dim">{label}:</span> <Exact text={values ?? auditWord('audit.changed')} /></div>
+        <div><span class="dim">{label}:</span> <Exact text={values ?? t('audit.changed')} /></div>
       {/each}
       {#if changes.length > SHOWN_MAX && !showsAll}
         <span class="acts">
           <button type="button" onclick={() => (showsAll = true)}>
-            {auditWord('audit.changes.all', { n: changes.length })}
+            {t('audit.changes.all', { n: changes.length })}
           </button>
         </span>
       {/if}

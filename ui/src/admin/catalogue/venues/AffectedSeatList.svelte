@@ -5,7 +5,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import type { Mark } from './plan-canvas';
   import SeatingPlanPreview from './SeatingPlanPreview.svelte';
-  import { word } from './words';
+  import { t } from 'texts:admin-venues';
 
   let { showtime, plan }: { showtime: string; plan: string } = $props();
   const work = new Work();
@@ -40,24 +40,24 @@
 </script>
 
 <details ontoggle={(event) => event.currentTarget.open && load()}>
-  <summary>{word('venues.seats.show')}</summary>
+  <summary>{t('venues.seats.show')}</summary>
   {#if work.problem}<Refusal problem={work.problem} retry={load} />
   {:else if move && geometry}
     {#if move.areas.length}<p>
-        {word('venues.lost.areas', { names: move.areas.map(({ label }) => label).join(', ') })}
+        {t('venues.lost.areas', { names: move.areas.map(({ label }) => label).join(', ') })}
       </p>{/if}
     {#if seats.length}
-      <p>{word(move.possible ? 'venues.on.new' : 'venues.on.old')}</p>
+      <p>{t(move.possible ? 'venues.on.new' : 'venues.on.old')}</p>
       <SeatingPlanPreview plan={geometry} name={geometry.name} {marks} legend={false} />
       <ul class="plain">
         {#each seats as seat (seat.id)}
           <li>
             {seat.label}{move.possible && seat.to_label !== seat.label ? ` → ${seat.to_label}` : ''}
-            <span class="dim">{word(`venues.was.${seat.state as 'held' | 'sold' | 'blocked'}`)}</span>
+            <span class="dim">{t(`venues.was.${seat.state as 'held' | 'sold' | 'blocked'}`)}</span>
           </li>
         {/each}
       </ul>
-    {:else if move.possible}<p>{word('venues.seats.same')}</p>{/if}
+    {:else if move.possible}<p>{t('venues.seats.same')}</p>{/if}
   {/if}
 </details>
 

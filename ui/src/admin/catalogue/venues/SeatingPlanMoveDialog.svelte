@@ -4,7 +4,7 @@
   import ChangePreviewDialog from '$admin/catalogue/showtime-changes/ChangePreviewDialog.svelte';
   import { type Edit, type Row, rowsForPlan } from '$admin/catalogue/showtime-changes/preview-rows';
   import AffectedSeatList from './AffectedSeatList.svelte';
-  import { word } from './words';
+  import { t } from 'texts:admin-venues';
 
   type Props = {
     plan: Schemas['Plan'];
@@ -19,10 +19,10 @@
 </script>
 
 <ChangePreviewDialog
-  title={word('venues.move.to', { name: plan.name })}
+  title={t('venues.move.to', { name: plan.name })}
   {edits}
   partSize={rowsForPlan(plan.places)}
-  action={(n) => word('venues.move.dates', { n })}
+  action={(n) => t('venues.move.dates', { n })}
   {ondone}
   {onclose}
 >

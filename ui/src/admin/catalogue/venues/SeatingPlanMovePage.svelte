@@ -11,7 +11,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import SeatingPlanMoveDialog from './SeatingPlanMoveDialog.svelte';
   import { plansOf } from './trial.svelte';
-  import { word } from './words';
+  import { t } from 'texts:admin-venues';
 
   let { id }: { id: string } = $props();
   const work = new Work();
@@ -37,27 +37,24 @@
   onMount(load);
 </script>
 
-<Head
-  title={word('venues.move.to', { name: plan?.name ?? '' })}
-  back={{ href: '/admin/venues', name: word('venues') }}
-/>
+<Head title={t('venues.move.to', { name: plan?.name ?? '' })} back={{ href: '/admin/venues', name: t('venues') }} />
 {#if work.problem}<Refusal problem={work.problem} retry={load} />
 {:else if changed}
   <ChangeDoneNotice rows={changed} />
-  <a class="button" href="/admin/venues">{word('venues.all')}</a>
+  <a class="button" href="/admin/venues">{t('venues.all')}</a>
 {:else if plan && edits?.length}
   <SeatingPlanMoveDialog
     {plan}
     {edits}
-    lead={word('venues.move.lead')}
+    lead={t('venues.move.lead')}
     ondone={(rows) => (changed = rows)}
     onclose={() => go('/admin/venues')}
   />
 {:else if edits}
   <div class="card empty">
-    <h2>{word('venues.move.none')}</h2>
-    <p>{word('venues.move.none.more')}</p>
-    <a class="button" href="/admin/venues">{word('venues.all')}</a>
+    <h2>{t('venues.move.none')}</h2>
+    <p>{t('venues.move.none.more')}</p>
+    <a class="button" href="/admin/venues">{t('venues.all')}</a>
   </div>
 {:else}
   <div class="skeleton" aria-hidden="true">

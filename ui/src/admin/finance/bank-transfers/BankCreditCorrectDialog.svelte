@@ -33,7 +33,6 @@
   title={t(`bank.correct.${wording}.title`)}
   does={t(`bank.correct.${wording}.do`)}
   ready={!!reason.trim()}
-  request={reason.trim()}
   run={submit}
   {onrefused}
   {onno}

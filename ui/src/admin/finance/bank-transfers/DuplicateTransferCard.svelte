@@ -59,7 +59,6 @@
   title={t(isBatchSum ? 'bank.question.batch' : 'bank.question')}
   does={t('bank.question.do')}
   ready={!!answer}
-  request={answer}
   run={submit}
   {onrefused}
   {onno}

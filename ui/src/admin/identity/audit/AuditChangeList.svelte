@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Deed } from './entry-text';
   import { describe } from './changes';
-  import { word } from './words';
+  import { t } from 'texts:admin+admin-audit';
 
   let { changes = [], zone }: { changes: Deed['changes']; zone: string } = $props();
   const SHOWN_MAX = 3;
@@ -13,12 +13,12 @@
   <ul class="plain">
     {#each showsAll ? changes : changes.slice(0, SHOWN_MAX) as change, index (index)}
       {@const { label, values } = describe(change, zone)}
-      <li><span class="dim">{label}:</span> {values ?? word('audit.changed')}</li>
+      <li><span class="dim">{label}:</span> {values ?? t('audit.changed')}</li>
     {/each}
   </ul>
   {#if changes.length > SHOWN_MAX && !showsAll}
     <button class="button quiet" type="button" onclick={() => (showsAll = true)}>
-      {word('audit.changes.all', { n: changes.length })}
+      {t('audit.changes.all', { n: changes.length })}
     </button>
   {/if}
 {/if}

@@ -4,7 +4,7 @@
   import { dateOnly, dateTime, houseZone } from '$admin/kit/time/days';
   import { type Deed, sentence } from './entry-text';
   import AuditChangeList from './AuditChangeList.svelte';
-  import { word } from './words';
+  import { t } from 'texts:admin+admin-audit';
 
   let { deed, onfilter }: { deed: Deed; onfilter: (only: { actor?: string; object?: string }) => void } = $props();
   const venueZone = $derived(deed.performance?.zone ?? houseZone);
@@ -21,7 +21,7 @@
         ({dateTime(deed.performance.starts_at, venueZone)})
       </span>
     {:else if deed.object.startsWith('ord_')}<a class="when" href="/admin/order/{deed.object}">
-        {deed.object_name ?? word('sale.order')}
+        {deed.object_name ?? t('sale.order')}
       </a>
     {:else if deed.object.startsWith('tkt_') || deed.object.startsWith('cus_')}<span class="dim">
         {deed.object_name}
@@ -33,9 +33,9 @@
   <td class="small dim wide-only">{deed.address}</td>
   <td>
     <span class="acts">
-      <button type="button" onclick={() => onfilter({ actor: deed.actor })}>{word('audit.by')}</button>
+      <button type="button" onclick={() => onfilter({ actor: deed.actor })}>{t('audit.by')}</button>
       {#if deed.object}<button type="button" onclick={() => onfilter({ object: deed.object })}>
-          {word('audit.same')}
+          {t('audit.same')}
         </button>{/if}
     </span>
   </td>

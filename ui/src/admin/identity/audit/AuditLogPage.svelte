@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given } from '$lib/api/client';
-  import { t } from 'texts:base';
+  import { t } from 'texts:admin+admin-audit';
   import { save } from '$lib/components/download';
   import { Work } from '$lib/components/work.svelte';
   import { go, here } from '$lib/navigation/router.svelte';
@@ -15,7 +15,6 @@
   import { credentials, may, operates } from '$admin/shared/session/session.svelte';
   import { actionsOf, GROUPS } from './groups';
   import AuditEntryRow from './AuditEntryRow.svelte';
-  import { word } from './words';
 
   let { id: _ }: { id: string } = $props();
   const NONE = { of: '', group: '', action: '', actor: '', object: '', from: '', until: '' };
@@ -52,30 +51,30 @@
   const download = () => saving.do(() => save(`${path}.csv?${new URLSearchParams(query)}`, credentials(), 'audit.csv'));
 </script>
 
-<Head title={word('audit')}>
-  <button class="button" type="button" disabled={saving.busy} onclick={download}>{word('audit.save')}</button>
+<Head title={t('audit')}>
+  <button class="button" type="button" disabled={saving.busy} onclick={download}>{t('audit.save')}</button>
 </Head>
 {#if saving.problem}<Refusal problem={saving.problem} />{/if}
 <div class="above" role="search">
   {#if operates() && may('own')}
     <label class="field">
-      <span>{word('audit.of')}</span>
+      <span>{t('audit.of')}</span>
       <select value={filters.of} onchange={(event) => filter({ of: event.currentTarget.value })}>
-        <option value="">{word('audit.of.house')}</option>
-        <option value="cluster">{word('cluster')}</option>
+        <option value="">{t('audit.of.house')}</option>
+        <option value="cluster">{t('cluster')}</option>
       </select>
     </label>
   {/if}
   <label class="field">
-    <span>{word('audit.action')}</span>
+    <span>{t('audit.action')}</span>
     <select value={filters.group} onchange={(event) => filter({ group: event.currentTarget.value, action: '' })}>
-      <option value="">{word('audit.group.all')}</option>
-      {#each GROUPS as group (group)}<option value={group}>{word(`audit.group.${group}`)}</option>{/each}
+      <option value="">{t('audit.group.all')}</option>
+      {#each GROUPS as group (group)}<option value={group}>{t(`audit.group.${group}`)}</option>{/each}
     </select>
   </label>
   {#each ['from', 'until'] as const as end (end)}
     <label class="field">
-      <span>{word(`audit.${end}`)}</span>
+      <span>{t(`audit.${end}`)}</span>
       <input
         type="date"
         min="2000-01-01"
@@ -88,7 +87,7 @@
   {#if filters.actor || filters.object || filters.action}
     {@const first = list.items?.find(({ actor }) => actor === filters.actor)}
     <button class="button" type="button" onclick={() => filter({ actor: '', object: '', action: '' })}>
-      {first ? word('audit.only', { what: actorOf(first) }) : word('audit.only.related')} ×
+      {first ? t('audit.only', { what: actorOf(first) }) : t('audit.only.related')} ×
     </button>
   {/if}
 </div>
@@ -100,16 +99,16 @@
     <div></div>
   </div>
 {:else if !list.items.length && !list.next}
-  <div class="card empty"><p>{word('audit.none')}</p></div>
+  <div class="card empty"><p>{t('audit.none')}</p></div>
 {:else}
   <div class="card">
     <DataTable
       class="cards stacked"
       columns={[
-        word('audit.when'),
-        word('audit.happened'),
-        word('audit.changes'),
-        { name: word('audit.address'), class: 'wide-only' },
+        t('audit.when'),
+        t('audit.happened'),
+        t('audit.changes'),
+        { name: t('audit.address'), class: 'wide-only' },
         '',
       ]}
       rows={list.items}

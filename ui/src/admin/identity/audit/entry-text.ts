@@ -1,8 +1,7 @@
 //! Deeds of the audit log in words.
 import type { Schemas } from '$lib/api/client';
-import { word } from './words';
 import { ROLES } from '$admin/shared/session/rights';
-import { t } from 'texts:admin';
+import { t } from 'texts:admin+admin-audit';
 
 export type Deed = Schemas['Deed'];
 type Action = Deed['action'];
@@ -12,9 +11,9 @@ const OVERRIDING: Action[] = ['hold_overridden', 'order_sold', 'order_given', 'o
 const OVERRIDES = ['before_sale', 'after_sale', 'group', 'blocked', 'beyond_limit'] as const;
 
 export function actorOf({ actor, actor_name: name }: Pick<Deed, 'actor' | 'actor_name'>): string {
-  if (actor.startsWith('key_')) return name ? word('audit.key', { name }) : word('audit.key.gone');
+  if (actor.startsWith('key_')) return name ? t('audit.key', { name }) : t('audit.key.gone');
   if (name) return name;
-  if (actor.startsWith('usr_')) return word('audit.user.gone');
+  if (actor.startsWith('usr_')) return t('audit.user.gone');
   return t(actor === 'node' ? 'audit.node' : 'audit.somebody');
 }
 
@@ -26,14 +25,14 @@ export function sentence(
   const name = role ? t(`member.${role}`) : deed.name || '—';
   // Refunded as a whole, an order's tickets were not named.
   const action = deed.action === 'order_refunded' && !deed.count ? 'order_refunded.all' : deed.action;
-  const text = word(action === 'customers_exported' && !deed.count ? 'did.customers_exported.all' : `did.${action}`, {
+  const text = t(action === 'customers_exported' && !deed.count ? 'did.customers_exported.all' : `did.${action}`, {
     who: actorOf(deed),
-    whom: deed.object_name ?? word('audit.user.gone'),
+    whom: deed.object_name ?? t('audit.user.gone'),
     name,
     thing: deed.object,
     n: deed.count,
   });
   const tidy = text.replace(/: —$/, '');
   const overrides = OVERRIDING.includes(deed.action) ? OVERRIDES.filter((one) => deed.name.includes(one)) : [];
-  return overrides.length ? `${tidy} (${overrides.map((one) => word(`did.override.${one}`)).join(', ')})` : tidy;
+  return overrides.length ? `${tidy} (${overrides.map((one) => t(`did.override.${one}`)).join(', ')})` : tidy;
 }

@@ -1,13 +1,12 @@
 <!-- A menu for each column that has data, in which staff say what it holds. -->
 <script lang="ts" module>
-  import { word as moving } from '$admin/imports/tickets/words';
   import { type AnyColumn, MENU } from '$admin/imports/customers/columns';
 
-  export const nameOf = ({ heading, at }: AnyColumn): string => heading || moving('moving.column.of', { name: at + 1 });
+  export const nameOf = ({ heading, at }: AnyColumn): string => heading || t('moving.column.of', { name: at + 1 });
 </script>
 
 <script lang="ts">
-  import { t } from 'texts:admin-customers+admin-lists';
+  import { t } from 'texts:admin-customers+admin-lists+admin-moving';
   import type { Detail } from '$admin/imports/customers/headings';
   import { isNegative } from '$admin/imports/customers/marketing';
   import { readable } from '$admin/imports/tickets/when';
@@ -45,7 +44,7 @@
       <span>{nameOf(column)}</span>
       <select bind:value={() => (isOpen ? 'unsure' : column.meaning), (meaning) => choose(column, meaning)}>
         {#if isOpen}<option value="unsure" disabled>{t('cus.import.column.choose')}</option>{/if}
-        <option value="">{moving('moving.column.none')}</option>
+        <option value="">{t('moving.column.none')}</option>
         {#if menu.isOwnOnly}{@render own()}
         {:else}
           <option value={FILTER}>{t('lists.filter')}</option>

@@ -1,8 +1,7 @@
 <!-- A menu for each value of a column, in which staff say what it means or leave its lines out. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { t } from 'texts:admin-customers+admin-lists';
-  import { word as moving } from '$admin/imports/tickets/words';
+  import { t } from 'texts:admin-customers+admin-lists+admin-moving';
   import type { Choice } from './list-kind';
   import { FILLED, KEEP, LEAVE_OUT, type Value } from './values';
 
@@ -29,12 +28,12 @@
   <div class="fields">
     {#each values as value (value.key)}
       <label class="field">
-        <span>{labelOf(value)} <span class="dim">{moving('moving.lines.count', { n: value.lines })}</span></span>
+        <span>{labelOf(value)} <span class="dim">{t('moving.lines.count', { n: value.lines })}</span></span>
         <select bind:value={() => value.answer ?? '#open', (answer) => onanswer([value], answer)}>
           {#if value.answer === undefined}
             <option value="#open" disabled>{t('cus.import.column.choose')}</option>
           {/if}
-          {#if isFilter}<option value={KEEP}>{moving('moving.lines.import')}</option>{/if}
+          {#if isFilter}<option value={KEEP}>{t('moving.lines.import')}</option>{/if}
           {#each choices as { id, name } (id)}<option value={id}>{name}</option>{/each}
           <option value={LEAVE_OUT}>{t('lists.leave_out')}</option>
         </select>

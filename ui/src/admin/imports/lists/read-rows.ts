@@ -5,7 +5,7 @@ import type { Column as CustomerColumn } from '$admin/imports/customers/columns'
 import { detailsOf } from '$admin/imports/customers/details';
 import { rowsOf as peopleIn } from '$admin/imports/customers/rows';
 import { TOTAL } from '$admin/shared/spreadsheets/columns';
-import { word } from '$admin/imports/tickets/words';
+import { t } from 'texts:admin-moving';
 import { type First, whenOf } from '$admin/imports/tickets/when';
 import { type Line, squeezed } from '$admin/shared/spreadsheets/table';
 import type { Column } from './columns';
@@ -57,7 +57,7 @@ export const targetField = (label: () => string, headings: RegExp[], choices: Ch
 });
 
 export const LANGUAGE: Field = {
-  label: () => word('moving.column.language'),
+  label: () => t('moving.column.language'),
   headings: [/(language|locale|sprache|\bdili?)$/],
 };
 const TAGS = Object.keys(LANGUAGES);

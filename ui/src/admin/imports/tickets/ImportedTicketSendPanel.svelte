@@ -7,7 +7,7 @@
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization } from '$admin/shared/session/session.svelte';
-  import { word } from './words';
+  import { t } from 'texts:admin-moving';
 
   const path = { params: { path: { organization: organization() ?? '' } } };
   const work = new Work();
@@ -30,27 +30,27 @@
   }
 </script>
 
-{#if sent !== undefined}<p class="note good" role="status">{word('moving.sent', { n: sent })}</p>{/if}
+{#if sent !== undefined}<p class="note good" role="status">{t('moving.sent', { n: sent })}</p>{/if}
 {#if imports.problem}<Refusal problem={imports.problem} retry={imports.reload} />{/if}
 {#if work.problem}<Refusal problem={work.problem} />{/if}
 {#if untold}
   <section class="card" data-untold={untold}>
     <div class="in stack">
-      <p>{word('moving.send.more', { n: untold })}</p>
+      <p>{t('moving.send.more', { n: untold })}</p>
       <button class="button" type="button" disabled={work.busy || imports.isLoading} onclick={() => work.do(ask)}>
-        {word('moving.send')}
+        {t('moving.send')}
       </button>
     </div>
   </section>
 {/if}
 {#if asks}
   <ActionDialog
-    title={word('moving.send.sure', { n: untold })}
-    does={word('moving.send')}
+    title={t('moving.send.sure', { n: untold })}
+    does={t('moving.send')}
     ready={!drafts}
     run={send}
     onno={() => (asks = false)}
   >
-    <p>{drafts ? word('moving.send.drafts', { n: drafts }) : word('moving.send.sure.more')}</p>
+    <p>{drafts ? t('moving.send.drafts', { n: drafts }) : t('moving.send.sure.more')}</p>
   </ActionDialog>
 {/if}

@@ -1,6 +1,7 @@
 <!-- The numbers of some lines of the file. A long list is folded away behind their count. -->
 <script lang="ts">
-  import { linesText, word } from './words';
+  import { linesText } from './words';
+  import { t } from 'texts:admin-moving';
 
   let { lines }: { lines: number[] } = $props();
 
@@ -10,7 +11,7 @@
 
 {#if text.length > UNFOLDED_CHARS}
   <details>
-    <summary>{word('moving.lines.count', { n: new Set(lines).size })}</summary>
+    <summary>{t('moving.lines.count', { n: new Set(lines).size })}</summary>
     {text}
   </details>
 {:else}

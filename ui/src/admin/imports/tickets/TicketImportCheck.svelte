@@ -6,7 +6,8 @@
   import ImportLineNotes from '$admin/imports/lists/ImportLineNotes.svelte';
   import type { Moving, Told } from './ticket-import.svelte';
   import UnpricedTicketQuestion from './UnpricedTicketQuestion.svelte';
-  import { type MovingKey, word } from './words';
+  import { type MovingKey } from './words';
+  import { t } from 'texts:admin-moving';
 
   let { it, shown }: { it: Moving; shown: Told } = $props();
   /** The server names no more lines than this. */
@@ -14,23 +15,23 @@
   const told = $derived(it.trial.answer);
   const hasPlace = $derived(it.meanings.some((one) => ['place', 'seat', 'section'].includes(one)));
   const verdict = $derived.by(() => {
-    if (it.questions || (shown.list_priced && !it.unpriced)) return word('moving.fits.open');
-    if (!shown.tickets) return word('moving.nothing');
+    if (it.questions || (shown.list_priced && !it.unpriced)) return t('moving.fits.open');
+    if (!shown.tickets) return t('moving.nothing');
     const hasOmissions = !it.review.isWhole || it.otherSheets.length || it.ticketsLeftOut || shown.findings.length;
-    return word(hasOmissions || shown.list_priced || it.unpriced === 'free' ? 'moving.fits.partly' : 'moving.fits');
+    return t(hasOmissions || shown.list_priced || it.unpriced === 'free' ? 'moving.fits.partly' : 'moving.fits');
   });
   const notes = $derived(
     shown.findings
       .toSorted((a, b) => Number(a.fits) - Number(b.fits))
       .map(({ line, why, says }) => ({
         line,
-        text: word(`moving.why.${why}` as MovingKey),
+        text: t(`moving.why.${why}` as MovingKey),
         about: [why === 'quantity' ? (it.review.sold.find((one) => one.line === line)?.quantity ?? '') : says],
       })),
   );
   const sum = $derived({
-    tickets: word('moving.sum.tickets', { n: shown.tickets }),
-    orders: word('moving.sum.orders', { n: shown.orders }),
+    tickets: t('moving.sum.tickets', { n: shown.tickets }),
+    orders: t('moving.sum.orders', { n: shown.orders }),
   });
 </script>
 
@@ -40,27 +41,27 @@
 {/snippet}
 
 <section class="card" aria-labelledby="check" aria-busy={!told} data-told={told?.tickets} data-wrong={told?.wrong}>
-  <header><h2 id="check">{word('moving.check')}</h2></header>
+  <header><h2 id="check">{t('moving.check')}</h2></header>
   <div class="in stack" aria-live="polite">
-    <p><strong>{word('moving.sum', sum)}</strong></p>
+    <p><strong>{t('moving.sum', sum)}</strong></p>
     <dl class="pairs">
       {#if shown.paid.length}
-        <dt>{word(shown.list_priced ? 'moving.paid.list' : 'moving.paid')}</dt>
+        <dt>{t(shown.list_priced ? 'moving.paid.list' : 'moving.paid')}</dt>
         <dd><Exact text={shown.paid.map((amount) => money(amount)).join(' + ')} /></dd>
       {/if}
-      {@render figure(word('moving.known'), shown.known)}
-      {@render figure(word('moving.dates.left'), it.ticketsLeftOut)}
+      {@render figure(t('moving.known'), shown.known)}
+      {@render figure(t('moving.dates.left'), it.ticketsLeftOut)}
     </dl>
     <UnpricedTicketQuestion {it} told={shown} />
     {#if shown.wrong}
-      <p class="bad"><strong>{word('moving.wrong', { n: shown.wrong })}</strong></p>
-      {#if !hasPlace && shown.findings.some(({ why }) => why === 'place')}<p>{word('moving.no.place')}</p>{/if}
+      <p class="bad"><strong>{t('moving.wrong', { n: shown.wrong })}</strong></p>
+      {#if !hasPlace && shown.findings.some(({ why }) => why === 'place')}<p>{t('moving.no.place')}</p>{/if}
       <label class="check">
-        <input type="checkbox" bind:checked={it.leaveOut} /><span>{word('moving.leave')}</span>
+        <input type="checkbox" bind:checked={it.leaveOut} /><span>{t('moving.leave')}</span>
       </label>
     {:else}<p>{verdict}</p>{/if}
-    <p class="dim">{word('moving.quiet')}</p>
+    <p class="dim">{t('moving.quiet')}</p>
     <ImportLineNotes {notes} />
-    {#if notes.length >= FINDINGS_MAX}<p class="dim">{word('moving.more', { n: FINDINGS_MAX })}</p>{/if}
+    {#if notes.length >= FINDINGS_MAX}<p class="dim">{t('moving.more', { n: FINDINGS_MAX })}</p>{/if}
   </div>
 </section>

@@ -1,7 +1,7 @@
 <!-- Imports sold tickets: the file, which performance is which, what has to be created, and the server's check. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { t } from 'texts:admin-lists';
+  import { t } from 'texts:admin-lists+admin-moving';
   import Exact from '$lib/components/Exact.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import { IMPORTED_SHOWTIMES_MAX, IMPORTED_TICKETS_MAX } from '$admin/kit/limits';
@@ -18,7 +18,7 @@
   import { storedTicket } from './sample-line';
   import ImportedTicketSendPanel from './ImportedTicketSendPanel.svelte';
   import ShowList from './ShowList.svelte';
-  import { counted, word } from './words';
+  import { counted } from './words';
 
   let { id: _ }: { id: string } = $props();
   const it = moving();
@@ -52,33 +52,33 @@
   /** An earlier import was interrupted, or could not clear up. */
   const leftOver = $derived(journal.made.length > 0 && !it.created && !work.busy);
   const limit = $derived.by(() => {
-    if (it.tooManyShows) return word('moving.limit.dates', { max: IMPORTED_SHOWTIMES_MAX });
+    if (it.tooManyShows) return t('moving.limit.dates', { max: IMPORTED_SHOWTIMES_MAX });
     const max = IMPORTED_TICKETS_MAX;
-    return it.tickets > max ? word('moving.limit.tickets', { n: it.tickets, max }) : '';
+    return it.tickets > max ? t('moving.limit.tickets', { n: it.tickets, max }) : '';
   });
   /** Why the main button cannot be used yet. */
   const why = $derived.by(() => {
-    if (leftOver) return word('moving.gap.left');
-    if (limit) return word('moving.gap.limit');
-    if (it.questions) return word('moving.gap.questions', { n: it.questions });
-    if (it.open.length) return word('moving.dates.open', { n: it.open.length });
+    if (leftOver) return t('moving.gap.left');
+    if (limit) return t('moving.gap.limit');
+    if (it.questions) return t('moving.gap.questions', { n: it.questions });
+    if (it.open.length) return t('moving.dates.open', { n: it.open.length });
     const [gap] = setup.proposal.gaps;
-    if (it.wanted.length) return gap ? word(`moving.gap.${gap}`) : '';
-    if (it.trial.asking) return word('moving.checking');
-    if (told?.wrong && !it.leaveOut) return word('moving.wrong', { n: told.wrong });
-    if (told?.list_priced && !it.unpriced) return word('moving.gap.unpriced');
-    return !it.tickets || told?.tickets === 0 ? word('moving.nothing') : '';
+    if (it.wanted.length) return gap ? t(`moving.gap.${gap}`) : '';
+    if (it.trial.asking) return t('moving.checking');
+    if (told?.wrong && !it.leaveOut) return t('moving.wrong', { n: told.wrong });
+    if (told?.list_priced && !it.unpriced) return t('moving.gap.unpriced');
+    return !it.tickets || told?.tickets === 0 ? t('moving.nothing') : '';
   });
   const action = $derived.by(() => {
     const n = setup.proposal.dates.length;
-    if (n) return word(it.tickets ? 'moving.create.check' : 'moving.create', { n });
-    if (it.wanted.length) return word('moving.continue');
-    return told?.tickets ? word('moving.do', { n: told.tickets }) : word('moving.do.none');
+    if (n) return t(it.tickets ? 'moving.create.check' : 'moving.create', { n });
+    if (it.wanted.length) return t('moving.continue');
+    return told?.tickets ? t('moving.do', { n: told.tickets }) : t('moving.do.none');
   });
   const doing = $derived.by(() => {
-    if (journal.progress) return word(`moving.${journal.progress.doing}`, journal.progress);
-    if (saving) return word('moving.importing');
-    return work.busy && !it.tables ? word('moving.reading') : '';
+    if (journal.progress) return t(`moving.${journal.progress.doing}`, journal.progress);
+    if (saving) return t('moving.importing');
+    return work.busy && !it.tables ? t('moving.reading') : '';
   });
 </script>
 
@@ -111,61 +111,61 @@
         <progress max={journal.progress.of} value={journal.progress.done} aria-labelledby="doing"></progress>
       {:else}<progress aria-labelledby="doing"></progress>{/if}
       {#if journal.progress?.doing === 'creating'}
-        <button class="button" type="button" onclick={() => journal.stop()}>{word('moving.abandon')}</button>
+        <button class="button" type="button" onclick={() => journal.stop()}>{t('moving.abandon')}</button>
       {/if}
     </p>
   </div>
 {:else if leftOver}
   <div class="note warn" role="alert" data-left>
     <p>
-      {word('moving.left', { things: counted(journal.made) })}
+      {t('moving.left', { things: counted(journal.made) })}
       <Exact text={[...new Set(journal.made.map(({ name }) => name))].join(' · ')} />
     </p>
     <p class="row">
-      {@render button(word('moving.left.remove'), abandon)}
-      {@render button(word('moving.left.keep'), keepLeftOver)}
+      {@render button(t('moving.left.remove'), abandon)}
+      {@render button(t('moving.left.keep'), keepLeftOver)}
     </p>
   </div>
 {:else if it.created}
   <div class="note" role="status" data-created>
     {#if journal.made.length}
-      <p><strong>{word('moving.created', { things: counted(journal.made) })}</strong> {word('moving.created.more')}</p>
+      <p><strong>{t('moving.created', { things: counted(journal.made) })}</strong> {t('moving.created.more')}</p>
     {/if}
     <p class="row">
-      {@render button(word('moving.abandon'), abandon)}
+      {@render button(t('moving.abandon'), abandon)}
       {#if journal.made.length && told && (!told.tickets || told.wrong)}
-        {@render button(word('moving.created.keep'), () => it.finish(0))}
+        {@render button(t('moving.created.keep'), () => it.finish(0))}
       {/if}
     </p>
   </div>
 {:else if journal.stayed}
   <div class="note" role="status" data-removed>
-    <p>{journal.stayed.length ? word('moving.stayed', { things: counted(journal.stayed) }) : word('moving.removed')}</p>
+    <p>{journal.stayed.length ? t('moving.stayed', { things: counted(journal.stayed) }) : t('moving.removed')}</p>
   </div>
 {/if}
 
-{#if !it.tables}<p class="lead">{word('moving.lead')} {word('moving.quiet')}</p>{/if}
+{#if !it.tables}<p class="lead">{t('moving.lead')} {t('moving.quiet')}</p>{/if}
 <div class="stack">
   {#if it.done}
     {@const { tickets, made } = it.done}
     <div class="card empty" data-done={tickets}>
       <h2>
-        {tickets ? word('moving.done', { n: tickets }) : word(made.length ? 'moving.done.dates' : 'moving.nothing')}
+        {tickets ? t('moving.done', { n: tickets }) : t(made.length ? 'moving.done.dates' : 'moving.nothing')}
       </h2>
-      {#if tickets}<p>{word('moving.done.more')}</p>{/if}
-      {#if made.length}<p>{word('moving.created', { things: counted(made) })} {word('moving.done.drafts')}</p>{/if}
+      {#if tickets}<p>{t('moving.done.more')}</p>{/if}
+      {#if made.length}<p>{t('moving.created', { things: counted(made) })} {t('moving.done.drafts')}</p>{/if}
       {#each made.filter(({ partial }) => partial) as { id, name } (id)}
-        <p><a href="/admin/plan/{id}">{word('moving.done.plan', { name })}</a></p>
+        <p><a href="/admin/plan/{id}">{t('moving.done.plan', { name })}</a></p>
       {/each}
       {#each it.otherSheets as { index, name } (index)}
         <p>
-          {word('moving.sheet.left', { name })}
-          {@render button(word('moving.sheet.continue', { name }), () => work.do(() => it.continueWith(index)))}
+          {t('moving.sheet.left', { name })}
+          {@render button(t('moving.sheet.continue', { name }), () => work.do(() => it.continueWith(index)))}
         </p>
       {/each}
       <p class="row">
-        {#if made.length}<a class="button" href="/admin/programme">{word('moving.dates.add')}</a>{/if}
-        {#if tickets}<a class="button" href="/admin/orders">{word('moving.orders')}</a>{/if}
+        {#if made.length}<a class="button" href="/admin/programme">{t('moving.dates.add')}</a>{/if}
+        {#if tickets}<a class="button" href="/admin/orders">{t('moving.orders')}</a>{/if}
       </p>
     </div>
   {:else if limit}<p class="note bad" role="alert" data-limit>{limit}</p>{/if}
@@ -173,7 +173,7 @@
     list={it}
     {work}
     template={TEMPLATES.tickets}
-    hint={word('moving.file.more')}
+    hint={t('moving.file.more')}
     columns={it.doubted}
     asksFirst={it.asksFirst}
     isSettled={!!(it.created || it.done)}

@@ -5,7 +5,8 @@
   import type { Moving } from './ticket-import.svelte';
   import TicketImportQuestion from './TicketImportQuestion.svelte';
   import TicketStatusFields from './TicketStatusFields.svelte';
-  import { linesText, word } from './words';
+  import { linesText } from './words';
+  import { t } from 'texts:admin-moving';
 
   let { it }: { it: Moving } = $props();
   const SKIPPED_MAX = 10;
@@ -14,27 +15,27 @@
   const { review, answers } = $derived(it);
   const quantityHeading = $derived(it.columns.find(({ meaning }) => meaning === 'quantity')?.heading ?? '');
   const sheets = $derived(
-    it.otherSheets.map(({ name, hidden }) => (hidden ? `${name} (${word('moving.sheet.hidden')})` : name)),
+    it.otherSheets.map(({ name, hidden }) => (hidden ? `${name} (${t('moving.sheet.hidden')})` : name)),
   );
   const short = (text: string) => (text.length > EXAMPLE_CHARS ? `${text.slice(0, EXAMPLE_CHARS)}…` : text);
 </script>
 
-<h3>{word('moving.review')}</h3>
+<h3>{t('moving.review')}</h3>
 <TicketStatusFields {it} />
-{#if review.isCut}<p class="bad">{word('moving.cut')}</p>{/if}
+{#if review.isCut}<p class="bad">{t('moving.cut')}</p>{/if}
 {#if review.swallowed.length}<div>
-    <p class="bad">{word('moving.swallowed')}</p>
+    <p class="bad">{t('moving.swallowed')}</p>
     <LineNumberList lines={review.swallowed} />
   </div>{/if}
 
 {#each review.marks as { mark, lines } (mark)}
   <TicketImportQuestion
     name={mark}
-    question={word(`moving.${mark}.ask`, { n: lines.length })}
+    question={t(`moving.${mark}.ask`, { n: lines.length })}
     {lines}
     options={[
-      [true, word('moving.lines.import')],
-      [false, word('moving.lines.leave')],
+      [true, t('moving.lines.import')],
+      [false, t('moving.lines.leave')],
     ]}
     value={answers[mark]}
     onanswer={(wanted) => it.answer({ [mark]: wanted })}
@@ -44,10 +45,10 @@
 {#if review.asksQuantity}
   <TicketImportQuestion
     name="quantity"
-    question={word('moving.quantity.ask', { name: quantityHeading })}
+    question={t('moving.quantity.ask', { name: quantityHeading })}
     options={[
-      ['line', word('moving.quantity.line')],
-      ['order', word('moving.quantity.order')],
+      ['line', t('moving.quantity.line')],
+      ['order', t('moving.quantity.order')],
     ]}
     value={answers.quantityFor}
     onanswer={(quantityFor) => it.answer({ quantityFor, priceFor: undefined })}
@@ -56,11 +57,11 @@
 {#if review.showsPrice}
   <TicketImportQuestion
     name="price"
-    question={word('moving.price.ask', { name: review.priceHeading || word('moving.column.price') })}
+    question={t('moving.price.ask', { name: review.priceHeading || t('moving.column.price') })}
     options={[
-      ['ticket', word('moving.price.ticket')],
-      ['line', word('moving.price.line')],
-      ['order', word('moving.price.order')],
+      ['ticket', t('moving.price.ticket')],
+      ['line', t('moving.price.line')],
+      ['order', t('moving.price.order')],
     ]}
     value={review.priceFor}
     onanswer={(priceFor) => it.answer({ priceFor })}
@@ -69,22 +70,22 @@
 
 {#if review.owing.length}
   <div class="note warn" data-owing>
-    <p>{word('moving.owing')}</p>
+    <p>{t('moving.owing')}</p>
     <LineNumberList lines={review.owing} />
   </div>
 {/if}
-{#if review.assumesOne}<p>{word('moving.quantity.none')}</p>{/if}
+{#if review.assumesOne}<p>{t('moving.quantity.none')}</p>{/if}
 {#if review.sharedCodes.length}<div>
-    <p>{word('moving.why.one_code')}</p>
+    <p>{t('moving.why.one_code')}</p>
     <LineNumberList lines={review.sharedCodes} />
   </div>{/if}
 {#if review.hiddenColumns.length}
-  <p data-hidden-columns>{word('moving.hidden.columns', { names: review.hiddenColumns.join(', ') })}</p>
+  <p data-hidden-columns>{t('moving.hidden.columns', { names: review.hiddenColumns.join(', ') })}</p>
 {/if}
 
 {#if review.skipped.length}
   <div data-skipped>
-    <p><strong>{word('moving.skipped', { n: review.skipped.length })}</strong></p>
+    <p><strong>{t('moving.skipped', { n: review.skipped.length })}</strong></p>
     <ul>
       {#each review.skipped.slice(0, SKIPPED_MAX) as { line, cells } (line)}
         <li>{linesText([line])} <span class="dim">{short(cells.filter(Boolean).join(', '))}</span></li>
@@ -97,7 +98,7 @@
 {/if}
 
 <UnusedColumnsNotice columns={it.doubted.filter(({ asks }) => !asks)} {sheets} />
-{#if it.tickets && !it.meanings.includes('code')}<p class="note warn">{word('moving.no.code')}</p>{/if}
+{#if it.tickets && !it.meanings.includes('code')}<p class="note warn">{t('moving.no.code')}</p>{/if}
 
 <style>
   p {

@@ -5,7 +5,7 @@
   import { KEEP, LEAVE_OUT, type Value } from '$admin/imports/lists/values';
   import LineNumberList from './LineNumberList.svelte';
   import type { Moving } from './ticket-import.svelte';
-  import { word } from './words';
+  import { t } from 'texts:admin-moving';
 
   let { it }: { it: Moving } = $props();
   /** With more unknown statuses than this, the column is probably no status, so the rest share one menu. */
@@ -26,7 +26,7 @@
       const status = first?.status.slice(0, LABEL_CHARS) ?? '';
       return {
         key: String(at),
-        text: others.length ? word('moving.status.more', { n: others.length + 1 }) : status,
+        text: others.length ? t('moving.status.more', { n: others.length + 1 }) : status,
         lines: linesOf(String(at)).length,
         answer: isOpen ? undefined : first.counts ? KEEP : LEAVE_OUT,
       };
@@ -42,7 +42,7 @@
 {#if values.length}
   <ImportValueFields
     name={columns.map(nameOf).join(' · ')}
-    choices={[{ id: KEEP, name: word('moving.status.sold') }]}
+    choices={[{ id: KEEP, name: t('moving.status.sold') }]}
     {values}
     onanswer={answer}
   >

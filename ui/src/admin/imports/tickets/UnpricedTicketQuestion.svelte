@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Moving, Told } from './ticket-import.svelte';
   import TicketImportQuestion from './TicketImportQuestion.svelte';
-  import { word } from './words';
+  import { t } from 'texts:admin-moving';
 
   let { it, told }: { it: Moving; told: Told } = $props();
 
@@ -21,12 +21,12 @@
 {#if told.list_priced || it.unpriced === 'free'}
   <TicketImportQuestion
     name="unpriced"
-    question={told.list_priced ? word('moving.unpriced.ask', { n: told.list_priced }) : word('moving.unpriced.were')}
-    detail={hasColumn ? undefined : word('moving.unpriced.column')}
+    question={told.list_priced ? t('moving.unpriced.ask', { n: told.list_priced }) : t('moving.unpriced.were')}
+    detail={hasColumn ? undefined : t('moving.unpriced.column')}
     lines={hasColumn ? lines : undefined}
     options={[
-      ['list', word('moving.unpriced.list')],
-      ['free', word('moving.unpriced.free')],
+      ['list', t('moving.unpriced.list')],
+      ['free', t('moving.unpriced.free')],
     ]}
     value={it.unpriced}
     onanswer={answer}

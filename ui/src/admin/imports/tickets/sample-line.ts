@@ -1,7 +1,7 @@
 // A line of the file in words, as it will be stored.
 import { type Entry, ticketOf } from '$admin/shared/spreadsheets/columns';
 import type { Show } from './shows';
-import { word } from './words';
+import { t } from 'texts:admin-moving';
 
 const NAMED = ['row', 'seat', 'order', 'code'] as const;
 
@@ -9,7 +9,7 @@ export function storedTicket(entry: Entry, shows: Show[]) {
   const { name = '', email, phone, ticket_type } = ticketOf(entry, undefined);
   const { event, venue, section, place, price, currency, count, covers } = entry;
   const when = shows.find(({ entries }) => entries.includes(entry))?.when ?? [];
-  const [row, seat, order, code] = NAMED.map((one) => entry[one] && `${word(`moving.column.${one}`)} ${entry[one]}`);
+  const [row, seat, order, code] = NAMED.map((one) => entry[one] && `${t(`moving.column.${one}`)} ${entry[one]}`);
   const amount = /^[\d.,]+$/.test(price) ? `${price} ${currency}`.trim() : price;
   return {
     name,
@@ -22,8 +22,8 @@ export function storedTicket(entry: Entry, shows: Show[]) {
       row,
       seat || place,
       ticket_type,
-      count > 1 ? word('moving.sum.tickets', { n: count }) : '',
-      amount && word('moving.sample.price', { n: covers, amount }),
+      count > 1 ? t('moving.sum.tickets', { n: count }) : '',
+      amount && t('moving.sample.price', { n: covers, amount }),
       order,
       code,
     ],

@@ -7,7 +7,7 @@ import { headerOf, isNamed, type Line, type Remembered, squeezed, tableOf } from
 import { type Column, COLUMNS, columnsIn, MEANT, rivalsIn } from '$admin/shared/spreadsheets/columns';
 import { REPEATABLE } from '$admin/shared/spreadsheets/headings';
 import { tableOfPretix } from './pretix';
-import { word } from './words';
+import { t } from 'texts:admin-moving';
 
 const CHOSEN = 'usher.moving-columns';
 const KEPT_MAX = 500;
@@ -21,7 +21,7 @@ export const TICKETS: Format = {
   linesOf(text) {
     const isJson = /^\s*[{[]\s*["{[]|\{\s*"event"\s*:/.test(text.slice(0, 500));
     const lines = isJson ? tableOfPretix(text) : tableOf(text, MEANT);
-    if (!lines) throw new Unreadable(word('moving.file.json'));
+    if (!lines) throw new Unreadable(t('moving.file.json'));
     if (lines.length < 2 && !isNamed(lines, MEANT)) throw new NotASheet('other');
     return lines;
   },
@@ -36,7 +36,7 @@ export const ticketMenu = (): Menu => ({
   fields: Object.fromEntries(
     COLUMNS.map((one) => [
       one,
-      { label: () => word(`moving.column.${one}`), repeats: REPEATABLE.some((other) => other === one) },
+      { label: () => t(`moving.column.${one}`), repeats: REPEATABLE.some((other) => other === one) },
     ]),
   ),
   isOwnOnly: true,

@@ -85,7 +85,6 @@
   does={t(`correct.do.${mistake}`)}
   amount={format(amount)}
   ready={isComplete && !!reason.trim()}
-  request={[mistake, body]}
   run={correct}
   {onno}
 >

@@ -65,7 +65,6 @@
       does={t(`dispute.${what}.do`)}
       grave
       ready={preview.isCurrent && !justification.isMissing}
-      request={[terms, justification.reason]}
       run={takeBack}
       onno={() => (isAsking = false)}
     >

@@ -60,7 +60,6 @@
   does={t('gifts.void.do')}
   grave
   ready={!!reason.trim() && (how !== 'payout' || !payment.missing)}
-  request={body}
   run={send}
   {onno}
 >

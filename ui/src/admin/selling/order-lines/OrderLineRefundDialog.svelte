@@ -66,7 +66,6 @@
   does={t(!sum || !isReady ? 'give_back' : terms.donate_to ? 'give_back.donate.do' : 'give_back.do')}
   amount={sum && money(sum)}
   ready={isReady && !justification.isMissing}
-  request={body}
   run={refund}
   {onno}
 >

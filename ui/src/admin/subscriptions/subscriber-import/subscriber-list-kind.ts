@@ -1,5 +1,5 @@
 // A list of subscribers, whose lines become one row for each seat.
-import { t } from 'texts:admin-renewal';
+import { t } from 'texts:admin-renewal+admin-moving';
 import type { Schemas } from '$lib/api/client';
 import { list } from '$lib/i18n/format';
 import { calendarDay } from '$admin/kit/money/format';
@@ -12,7 +12,6 @@ import { TEMPLATES } from '$admin/imports/lists/template';
 import { whole } from '$admin/shared/spreadsheets/columns';
 import { flagOf } from '$admin/shared/spreadsheets/statuses';
 import type { First } from '$admin/imports/tickets/when';
-import { word as moving } from '$admin/imports/tickets/words';
 import { startOf } from '$admin/shared/subscriptions/subscription';
 import { Run } from './subscriber-import.svelte';
 import { isDate, PARTY_MAX, type Place, placesReader, type PlanRow } from './seats';
@@ -45,7 +44,7 @@ const SEATS = /^(seats|pla(e?)tze|sitze|koltuklar)$/;
 const SEAT = '(seat|platz|sitz|koltuk)( ?(numbers?|nos?|nr|nummern?|numarasi))?';
 
 const named = (field: 'place' | 'section' | 'row' | 'seat' | 'ticket_type', ...headings: RegExp[]): Field => ({
-  label: () => moving(`moving.column.${field}`),
+  label: () => t(`moving.column.${field}`),
   headings,
 });
 

@@ -14,7 +14,7 @@
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import Receipt from '$domain/orders/Receipt.svelte';
   import SaleTerms from '$shop/legal/SaleTerms.svelte';
-  import { Credit, tell as tellPaying } from '$shop/payments/checkout';
+  import { Credit } from '$shop/payments/checkout';
   import GiftVoucherRedeemForm from '$shop/payments/GiftVoucherRedeemForm.svelte';
   import { PaymentMethod } from '$domain/showtimes/payment-method.svelte';
   import { receiptLines } from '$domain/order-lines/lines';
@@ -22,7 +22,7 @@
   import ExtraQuantityList from './ExtraQuantityList.svelte';
   import { findShortfall, type Shortfall } from './shortfall';
   import UnavailableLinesNotice from './UnavailableLinesNotice.svelte';
-  import { t } from 'texts:buying';
+  import { t } from 'texts:buying+paying';
 
   type Props = { open: OpenOrder; order: Schemas['Order']; showtime: string; onclose: () => void };
   let { open, order, showtime, onclose }: Props = $props();
@@ -49,7 +49,7 @@
   const label = $derived.by(() => {
     if (isOrdering) return t('paying');
     if (method !== 'free') return t('pay');
-    return quote.gifts.length ? tellPaying(quote.usesOnlyCredit ? 'pay.credit' : 'pay.gift') : t('later.free');
+    return quote.gifts.length ? t(quote.usesOnlyCredit ? 'pay.credit' : 'pay.gift') : t('later.free');
   });
 
   async function refresh(): Promise<void> {

@@ -2,4 +2,4 @@
 export { default as InBasket } from './BasketLinesSection.svelte';
 export { default as Unavailable } from './UnavailableLinesNotice.svelte';
 export { findShortfall } from './shortfall';
-export { tell } from 'texts:buying';
+export { t } from 'texts:buying';
