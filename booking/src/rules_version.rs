@@ -218,3 +218,9 @@ pub const CARD_REASONS: u32 = 13;
 pub const PRESALE_ONLY_CODES: u32 = 13;
 /// Replacing a customer's links also reaches archived orders, and takes former addresses off their orders.
 pub const FORMER_ADDRESSES: u32 = 13;
+/// A ticket whose list price is nothing has no fees.
+pub const FREE_WITHOUT_FEES: u32 = 13;
+/// A waitlist offer stands again if its order ends unpaid before the offer does.
+pub const STANDING_OFFERS: u32 = 13;
+/// A hold can take the place of an unpaid order.
+pub const REPLACED_ORDERS: u32 = 13;

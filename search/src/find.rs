@@ -232,10 +232,11 @@ impl<'a> SearchContext<'a> {
     fn matches_showtime(&self, filters: &Filters, event: &EventRow, row: &ShowtimeRow) -> bool {
         let (q, now_ms) = (self.query, self.viewer.now_ms);
         let (price_min, price_max) = (q.price_min.unwrap_or(0), q.price_max.unwrap_or(i64::MAX));
+        let from_ms = q.from_ms.unwrap_or(now_ms);
         let priced = q.price_min.is_some() || q.price_max.is_some();
         let record = || event.entry.showtimes.get(row.index as usize);
         (row.is_public || self.is_staff_of(event))
-            && row.starts_at_ms >= q.from_ms.unwrap_or(now_ms)
+            && (row.starts_at_ms >= from_ms || row.on_sale_ms.end > from_ms.max(now_ms))
             && q.until_ms.is_none_or(|until| row.starts_at_ms < until)
             && filters.city.matches(|number| row.city == Some(number))
             && (!q.accessible || row.layout.has_wheelchair_places())

@@ -97,7 +97,7 @@ fn title_query(fields: &SchemaFields, input: &str, terms: &[QueryTerm]) -> Box<d
 /// Whether an event has an upcoming public showtime, or no public showtimes at all.
 fn is_upcoming(entry: &IndexedEvent, now_ms: u64) -> bool {
     let mut public = entry.showtimes.iter().filter(|s| s.is_public()).peekable();
-    public.peek().is_none() || public.any(|s| s.showtime.details.starts_at_ms >= now_ms)
+    public.peek().is_none() || public.any(|s| s.showtime.details.starts_at_ms.max(s.showtime.sales_end_ms()) >= now_ms)
 }
 
 fn suggest_titles(

@@ -1,5 +1,6 @@
 //! Two who want the same, and nodes that die: seats that are lost are told, maps stay true, and purchases end.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { api, showtimeLike, signIn, until } from './demo.mjs';
 import { onThreeNodes } from './nodes.mjs';
 import { pretendUpgrade } from './old-browsers.mjs';
@@ -109,7 +110,8 @@ export const contention = (demo) => ({
     page.on('request', (request) => (asked += Number(request.isNavigationRequest())));
     page.on('domcontentloaded', () => (pages += 1));
     await pretendUpgrade(page);
-    await page.route(/assets\/Event-.*\.js/, (route) => (asked > 1 ? route.continue() : route.fulfill({ status: 404, body: '' })));
+    const [eventPage] = JSON.parse(readFileSync(new URL('../dist/pieces.json', import.meta.url), 'utf8')).pages.e;
+    await page.route(`**${eventPage}`, (route) => (asked > 1 ? route.continue() : route.fulfill({ status: 404, body: '' })));
     await page.goto(`${demo.url}/`);
     await page.locator('.event').first().waitFor();
     await page.locator('.event a').first().click();

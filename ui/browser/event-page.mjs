@@ -68,7 +68,7 @@ export const eventPage = (demo) => ({
       });
     const cheaper = { id: 'all', name: 'All', price: { amount: 900, currency: 'EUR' }, categories: ['All'] };
     await api(demo, 'PATCH', `/api/v1/showtimes/${showtimes[1]}`, { price_tiers: [cheaper] });
-    await shows(/1 Jan.*from €13/s);
+    await shows(/1 Jan.*from €9/s);
     await hold(showtimes[0], [...seats('S', 12), ...seats('B', 8)]);
     await hold(showtimes[1], [...seats('S', 11), ...seats('B', 8)]);
     await shows(/2 Jan.*from €9.*Last tickets/s);

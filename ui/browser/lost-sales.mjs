@@ -1,15 +1,10 @@
 //! A node is restored to an earlier moment. Staff decide about the sales that this loses, a buyer follows their link,
 //! and the old node comes back. Exchanges and promised refunds are restored too, and so is a renewal.
 import assert from 'node:assert/strict';
-import { execFile, spawn } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { promisify } from 'node:util';
+import { renameSync, rmSync } from 'node:fs';
 import { button, clean, clerk, look, nav } from './clerk.mjs';
-import { api, BINARY, PORT, until } from './demo.mjs';
-import { withOwnNode } from './own-node.mjs';
+import { api, PORT, until } from './demo.mjs';
+import { backedUp, restoreToBefore, withNodeAndProvider, withOwnNode } from './own-node.mjs';
 import { eventWithDates } from './programme.mjs';
 import { theatre } from './renewing.mjs';
 import { newOperator } from './services.mjs';
@@ -18,44 +13,6 @@ import { pay, state, visitor } from './visitor.mjs';
 const SLOW_MS = 90_000;
 const rowOf = (page, name) => page.locator('li[data-lost]', { hasText: name });
 const buyerNamed = (name) => ({ name, email: `${name.split(' ')[0].toLowerCase()}@example.org` });
-
-/** Calls `run` with a node on `port` and a mock payment provider two ports further. */
-async function withNodeAndProvider(port, run) {
-  const [folder, address] = [mkdtempSync(`${tmpdir()}/usher-provider-`), `127.0.0.1:${port + 2}`];
-  const env = {
-    USHER_PSP_KEY: 'sk_test_0123456789',
-    USHER_PSP_WEBHOOK_SECRET: `whsec_${randomBytes(32).toString('base64')}`,
-  };
-  writeFileSync(`${folder}/key`, env.USHER_PSP_KEY, { mode: 0o600 });
-  writeFileSync(`${folder}/secret`, env.USHER_PSP_WEBHOOK_SECRET, { mode: 0o600 });
-  const webhook = `http://127.0.0.1:${port}/api/v1/payments/webhook`;
-  const args = ['mock-psp', '--listen', address, '--data', `${folder}/data`, '--webhook-url', webhook];
-  const provider = spawn(BINARY, args, { env, stdio: 'ignore' });
-  const ended = once(provider, 'exit');
-  try {
-    await until('the provider answers', () => fetch(`http://${address}/control`), SLOW_MS);
-    const settings = `payments.provider_url = "http://${address}"
-payments.method = "mock"
-payments.provider_key_file = "${folder}/key"
-payments.webhook_secret_file = "${folder}/secret"`;
-    await withOwnNode({ port, settings }, run);
-  } finally {
-    provider.kill('SIGKILL');
-    await ended;
-    rmSync(folder, { recursive: true });
-  }
-}
-
-/** Waits until everything so far can be restored. */
-function backedUp(cluster) {
-  const since = Date.now();
-  const isShipped = async () => {
-    const waitedMs = Date.now() - since;
-    const status = await api(cluster, 'GET', '/api/v1/cluster/backup/status');
-    return status.condition === 'ok' && (status.behind_seconds + 1) * 1_000 < waitedMs;
-  };
-  return until('the backup has caught up', isShipped, SLOW_MS);
-}
 
 /** A ticket costs €10. */
 async function order(house, date, name, payment, quantity = 2) {
@@ -74,27 +31,6 @@ async function buyByCard(buyer, house, date, name) {
   await pay(buyer);
   await until('it is paid', async () => (await read()).state === 'paid', SLOW_MS);
   return placed;
-}
-
-/** Sets up the backup, calls `lose`, and restores the node to the moment before that. */
-async function restoreToBefore(cluster, lose) {
-  const { folder, config } = cluster;
-  const location = `${folder}/backup`;
-  mkdirSync(location);
-  const backup = await api(cluster, 'PUT', '/api/v1/cluster/backup/settings', { target: { location } });
-  writeFileSync(`${folder}/recovery.key`, backup.recovery_key, { mode: 0o600 });
-  await backedUp(cluster);
-  const moment = new Date().toISOString();
-  await backedUp(cluster);
-
-  const lost = await lose();
-  await backedUp(cluster);
-  await cluster.restartAfter(() => {
-    renameSync(`${folder}/data`, `${folder}/old-data`);
-    const options = ['--recovery-key-file', `${folder}/recovery.key`, '--config', config, '--to', moment];
-    return promisify(execFile)(BINARY, ['backup', 'restore', location, ...options]);
-  });
-  return lost;
 }
 
 /** Two card orders and three desk sales are lost, and so are one order's performance and a gift voucher's block. */

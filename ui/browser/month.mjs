@@ -133,7 +133,7 @@ async function followAdvice(page) {
 
 function checkDownload(files, month, invoice) {
   const summary = files[`summary-${month}.csv`];
-  assert.match(summary, /Total,Takings,EUR,407.00/);
+  assert.match(summary, /Total,Net receipts,EUR,407.00/);
   assert.match(summary, /Total,VAT,EUR,217.00/);
   for (const reason of ['One zero too many', 'Paid by card', 'Other drawer']) {
     assert.ok(files[`journal-${month}.csv`].includes(reason), reason);

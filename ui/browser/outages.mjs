@@ -5,7 +5,7 @@ import { api, houseOf, PORT } from './demo.mjs';
 import { withOwnNode } from './own-node.mjs';
 import { newHouse } from './season.mjs';
 
-const settings = `sms = { url = "http://127.0.0.1:${PORT + 66}/", body = "{number} {text}" }`;
+const settings = `sms = { url = "http://127.0.0.1:${PORT + 66}/", body = "{number} {text}", countries = ["+49"] }`;
 
 async function sellWithTextMessage(house) {
   const showtime = await houseOf(house, 200);

@@ -2,10 +2,12 @@
 import { execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { promisify } from 'node:util';
-import { BINARY, until } from './demo.mjs';
+import { api, BINARY, until } from './demo.mjs';
+
+const SLOW_MS = 90_000;
 
 /** Debian's libfaketime. Clocks that measure durations stay as they are. */
 const clockAt = (ms) => ({
@@ -60,4 +62,66 @@ ${settings}`,
     await stop?.();
     rmSync(folder, { recursive: true });
   }
+}
+
+/** Calls `run` with a node on `port` and a mock payment provider two ports further. */
+export async function withNodeAndProvider(port, run) {
+  const [folder, address] = [mkdtempSync(`${tmpdir()}/usher-provider-`), `127.0.0.1:${port + 2}`];
+  const env = {
+    USHER_PSP_KEY: 'sk_test_0123456789',
+    USHER_PSP_WEBHOOK_SECRET: `whsec_${randomBytes(32).toString('base64')}`,
+  };
+  writeFileSync(`${folder}/key`, env.USHER_PSP_KEY, { mode: 0o600 });
+  writeFileSync(`${folder}/secret`, env.USHER_PSP_WEBHOOK_SECRET, { mode: 0o600 });
+  const webhook = `http://127.0.0.1:${port}/api/v1/payments/webhook`;
+  const args = ['mock-psp', '--listen', address, '--data', `${folder}/data`, '--webhook-url', webhook];
+  const provider = spawn(BINARY, args, { env, stdio: 'ignore' });
+  const ended = once(provider, 'exit');
+  try {
+    await until('the provider answers', () => fetch(`http://${address}/control`), SLOW_MS);
+    const settings = `payments.provider_url = "http://${address}"
+payments.method = "mock"
+payments.provider_key_file = "${folder}/key"
+payments.webhook_secret_file = "${folder}/secret"`;
+    const headers = { authorization: `Bearer ${env.USHER_PSP_KEY}`, 'content-type': 'application/json' };
+    const setFaults = (faults) =>
+      fetch(`http://${address}/control`, { method: 'POST', headers, body: JSON.stringify(faults) });
+    await withOwnNode({ port, settings }, (cluster) => run({ ...cluster, setFaults }));
+  } finally {
+    provider.kill('SIGKILL');
+    await ended;
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** Waits until everything so far can be restored. */
+export function backedUp(cluster) {
+  const since = Date.now();
+  const isShipped = async () => {
+    const waitedMs = Date.now() - since;
+    const status = await api(cluster, 'GET', '/api/v1/cluster/backup/status');
+    return status.condition === 'ok' && (status.behind_seconds + 1) * 1_000 < waitedMs;
+  };
+  return until('the backup has caught up', isShipped, SLOW_MS);
+}
+
+/** Sets up the backup, calls `lose`, and restores the node to the moment before that. */
+export async function restoreToBefore(cluster, lose) {
+  const { folder, config } = cluster;
+  const location = `${folder}/backup`;
+  mkdirSync(location);
+  const backup = await api(cluster, 'PUT', '/api/v1/cluster/backup/settings', { target: { location } });
+  writeFileSync(`${folder}/recovery.key`, backup.recovery_key, { mode: 0o600 });
+  await backedUp(cluster);
+  const moment = new Date().toISOString();
+  await backedUp(cluster);
+
+  const lost = await lose();
+  await backedUp(cluster);
+  await cluster.restartAfter(() => {
+    renameSync(`${folder}/data`, `${folder}/old-data`);
+    const options = ['--recovery-key-file', `${folder}/recovery.key`, '--config', config, '--to', moment];
+    return promisify(execFile)(BINARY, ['backup', 'restore', location, ...options]);
+  });
+  return lost;
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { button, clerk, look } from './clerk.mjs';
 import { signIn } from './demo.mjs';
 import { openWatched, smallHouse } from './small-house.mjs';
-import { buy, DESK, live, visitor } from './visitor.mjs';
+import { buy, DESK, visitor } from './visitor.mjs';
 import { onAnotherDay } from './zones.mjs';
 
 const INTERCEPTED = { ...DESK, serviceWorkers: 'block' };
@@ -79,17 +79,6 @@ export const today = (demo) => ({
     const customer = await visitor(INTERCEPTED);
     await buy(customer, demo.url, showtime);
     await customer.getByText('please keep the link to this page').waitFor();
-    await answerWith(customer, {});
-    for (const path of [`e/${event}`, `s/${showtime}`]) {
-      await customer.goto(`${demo.url}/${path}`);
-      await customer.getByText('These tickets can’t be paid for online.').filter({ visible: true }).waitFor();
-    }
-    await look(customer, 'seats-no-way-to-pay');
-    await answerWith(customer, { method: 'mock', sales_closed: true });
-    await customer.reload();
-    await live(customer);
-    await customer.getByRole('heading', { name: 'Booking is paused.' }).waitFor();
-    assert.equal(await button(customer, /Find best|basket/).count(), 0);
 
     await call('PATCH', `/showtimes/${showtime}`, { on_sale_from: '2098-01-01T10:00:00Z' });
     await page.goto(`${demo.url}/admin/dates/${event}`);

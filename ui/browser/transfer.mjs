@@ -1,9 +1,11 @@
 //! Paying by bank transfer: from the checkout, over the bank details and their QR code, to the money in a statement.
 import assert from 'node:assert/strict';
 import jsQR from 'jsqr';
-import { api } from './demo.mjs';
+import { api, PORT } from './demo.mjs';
 import { house } from './odd-browsers.mjs';
+import { withOwnNode } from './own-node.mjs';
 import { barriers, DESK, fillIn, PHONE, showPlan, state, takeBest, tooWide, visitor } from './visitor.mjs';
+import { originOf, pageWith } from './website.mjs';
 
 const IBAN = 'DE89370400440532013000';
 
@@ -78,12 +80,9 @@ export const transfer = (demo) => ({
     assert.deepEqual(page.complaints, []);
   },
 
-  'without a card provider a bank transfer is the way to pay, and its order can be cancelled': async () => {
-    const { id, staff, url } = await houseWithAccount(demo, 'Kellerbühne');
+  'without a card provider a bank transfer is the way to pay, and its order can be cancelled': () => withOwnNode({ port: PORT + 74 }, async (cluster) => {
+    const { id, staff, url } = await houseWithAccount(cluster, 'Kellerbühne');
     const page = await visitor({ ...DESK, serviceWorkers: 'block' });
-    // The page of a cluster without one names none.
-    await page.addInitScript(() => new MutationObserver(() => document.querySelector('meta[name=usher-payment]')?.remove()).observe(document, { childList: true, subtree: true }));
-    await page.route('**/payment-method', async (route) => route.fulfill({ json: { ...(await api(staff, 'GET', `/api/v1/organizations/${id}/payment-method`)), method: undefined } }));
     await page.goto(url);
     await takeBest(page);
     await fillIn(page, 'Ada Lovelace', 'ada.cellar@example.org');
@@ -111,17 +110,21 @@ export const transfer = (demo) => ({
     await page.goto(url);
     await takeBest(page);
     await order.waitFor();
-    await page.goto(`${demo.url}/e/${event}`);
+    await page.goto(`${cluster.url}/e/${event}`);
     await isTold('less than 10 days away', 'too-near-event');
     assert.deepEqual(await page.locator('.showtime .more > span').allInnerTexts(), ['Box office only', 'Available']);
-    await page.locator('.next-date').getByText('Box office only').waitFor();
-    await page.goto(`${demo.url}/s/${near.id}`);
+    await page.locator('.next-date').getByText('Next available date').waitFor();
+    await page.goto(`${cluster.url}/s/${near.id}`);
     await isTold('Only a gift voucher', 'too-near-party');
     await showPlan(page);
     await isTold('wouldn’t arrive in time', 'too-near-seats');
     await takeBest(page);
     const day = new Date(starts_at).toLocaleDateString('en-GB', { day: 'numeric', month: 'long', timeZone: zone });
     await isTold(new RegExp(`${day}, [\\d:]+\\)\\. Please.*To order the rest`, 's'), 'too-near-basket');
+    await call('PUT', `/organizations/${id}/sites`, { origins: [originOf('theatre')] });
+    await page.goto(`${await pageWith(demo, `<script src="${cluster.url}/widget.js"></script><usher-tickets event="${event}"></usher-tickets>`)}?no-policy`);
+    await page.getByText('Online, we take only bank transfers.').waitFor();
+    await page.getByText('Box office only').waitFor();
     assert.deepEqual(page.complaints, []);
-  },
+  }),
 });

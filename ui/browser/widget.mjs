@@ -111,7 +111,7 @@ export const widget = (demo) => ({
     await pay(page);
     await state(page, 'paid');
     await page.goto(address);
-    await page.getByText('You’ve ordered the tickets').waitFor();
+    await page.getByText('You’re booked!').waitFor();
     assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /uht_/);
     await button(page, 'Your order').click();
     await state(page, 'paid');
@@ -309,16 +309,6 @@ export const widget = (demo) => ({
     await page.goto(address);
     await page.getByRole('link', { name: /^Join the queue/ }).click();
     await page.waitForURL(`${demo.url}/q/${queued.id}`);
-
-    const payment = { test: false, transfer: true, transfer_days: 36_500, sales_closed: false };
-    await page.route('**/events/*/widget', async (route) => {
-      const response = await route.fetch();
-      await route.fulfill({ response, json: { ...(await response.json()), payment } });
-    });
-    await page.goto(address);
-    await page.getByText('Online, we take only bank transfers.').waitFor();
-    await page.getByText('Box office only').first().waitFor();
-    await look(page, 'too-near');
   },
 
   'widget: a page has several, from more than one script, and changes them by script': onThreeNodes(async () => {

@@ -24,7 +24,7 @@ const texts = {
   ...modules(() => 'undefined'),
   renderChunk(code) {
     const isUsed = (key) => code.includes(`"${key.split('#')[0]}"`) || code.includes(`\`${key.split('.')[0]}.\${`);
-    const of = (language) => ({ ...Object.fromEntries(Object.entries(compiled(language, 'base')).filter(([key]) => isUsed(key) && !UNREACHABLE.test(key))), ...reasonsIn(language), ...compiled(language, 'widget') });
+    const of = (language) => ({ ...Object.fromEntries(Object.entries(compiled(language, 'base')).filter(([key]) => isUsed(key) && !UNREACHABLE.test(key))), ...reasonsIn(language), ...compiled(language, 'order-status'), ...compiled(language, 'widget') });
     for (const language of languages().slice(1)) this.emitFile({ type: 'asset', fileName: `widget/${language}.json`, source: JSON.stringify(of(language)) });
     return code.replace('WIDGET_WORDS', () => JSON.stringify(of('en')));
   },

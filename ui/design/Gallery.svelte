@@ -24,7 +24,7 @@
   import { empty } from '$shop/waitlist/wishes';
   import { Skew } from '$lib/api/clock';
   import { Work } from '$lib/components/work.svelte';
-  import { CHOSEN, euro, offered, places, questions, receipt, show, showtimes, smallHouse } from './samples';
+  import { CHOSEN, offered, places, questions, receipt, show, showtimes, smallHouse } from './samples';
 
   const COLOURS = ['ground', 'soft', 'card', 'hall', 'ink', 'ink-2', 'line', 'hair', 'paper', 'accent', 'accent-ink', 'accent-soft', 'ok', 'ok-soft', 'warn', 'warn-soft', 'bad', 'bad-soft', 'focus', 'sold', 'tier-0', 'tier-1', 'tier-2', 'tier-3', 'tier-4'];
   const SIZES = ['t-xs', 't-s', 't-m', 't-l', 't-xl', 't-2xl'];
@@ -105,7 +105,7 @@
     <div class="slip"><Receipt {places} {receipt} total={receipt.total} /></div>
     <p>Kept for you <span class="timer soon">0:42</span></p>
   </div>
-  <Month {showtimes} onmonth={() => undefined} buyable={(s) => s.id !== 's3'} lowest={() => euro(2_300)} />
+  <Month {showtimes} onmonth={() => undefined} />
 
   <h2 class="rule" id="waitlist">The waitlist</h2>
   <div class="on"><Options showtime={show.showtime} bind:form={wishes} /></div>

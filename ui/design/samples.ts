@@ -45,7 +45,7 @@ export const receipt: Schemas['Receipt'] = {
   taxes: [{ name: 'VAT 10 %', basis_points: 1_000, included: true, amount: euro(1_600) }],
 };
 
-export const showtimes = [3, 12, 12, 27].map((day, i) => ({ id: `s${i}`, starts_at: `2027-03-${String(day).padStart(2, '0')}T${i === 2 ? 14 : 19}:30:00Z`, zone: 'Europe/Vienna' })) as unknown as Schemas['Showtime'][];
+export const showtimes = [3, 12, 12, 27].map((day, i) => ({ id: `s${i}`, starts_at: `2027-03-${String(day).padStart(2, '0')}T${i === 2 ? 14 : 19}:30:00Z`, zone: 'Europe/Vienna', tickets: { price_from: euro(2_300) }, sale: { status: i === 3 ? 'sold_out' : 'open', later: [] } })) as unknown as Schemas['Showtime'][];
 
 export const questions: Schemas['Question'][] = [
   { id: 'meal', text: 'What will you eat?', kind: 'choice', choices: ['Soup', 'Salad'], required: true, per: 'order' },

@@ -1,5 +1,6 @@
 //! Formats dates, amounts and seats in a buyer's language, for tickets, wallet passes, messages and the queue page.
 
+use booking::catalogue::ShowtimeDetails;
 use booking::catalogue::plans::attribute;
 use booking::finance::money::Money;
 use booking::selling::orders::TicketPlace;
@@ -123,6 +124,21 @@ impl Formatter {
         zoned(ms, zone).map_or_else(String::new, |at| self.format_zoned(&at) + &ambiguous_time_suffix(ms, zone))
     }
 
+    /// When a showtime starts, and when it ends if it runs for several days.
+    pub fn format_showtime(self, details: &ShowtimeDetails) -> String {
+        first_to_last(details, |ms, zone| self.format_time_in_zone(ms, zone))
+    }
+
+    /// The day of a showtime in full, or its first and last.
+    pub fn format_showtime_days(self, details: &ShowtimeDetails) -> String {
+        first_to_last(details, |ms, zone| self.format_day(ms, zone))
+    }
+
+    /// The day of a showtime, or its first and last, such as `Fri 13 Jun 2031 – Sun 15 Jun 2031`.
+    pub fn format_showtime_short_days(self, details: &ShowtimeDetails) -> String {
+        first_to_last(details, |ms, zone| self.format_short_date(ms, zone))
+    }
+
     /// Formats the day of a Unix time in ms, such as `Mon 1 Mar 2027`.
     pub fn format_short_date(self, ms: u64, zone: &str) -> String {
         let formats = &self.texts.formats;
@@ -145,6 +161,14 @@ impl Formatter {
     pub fn format_zoned(self, at: &Zoned) -> String {
         let formats = &self.texts.formats;
         format_date(formats.date_time, formats.weekdays, formats.months, at)
+    }
+}
+
+fn first_to_last(details: &ShowtimeDetails, format: impl Fn(u64, &str) -> String) -> String {
+    let first = format(details.starts_at_ms, &details.zone);
+    match time::runs_until_ms(details) {
+        Some(end_ms) => format!("{first} – {}", format(end_ms, &details.zone)),
+        None => first,
     }
 }
 

@@ -1,6 +1,7 @@
 //! Time zones and local times, for instants in Unix milliseconds. Nothing here reads a clock: the current time comes
 //! from the cluster.
 
+use booking::catalogue::ShowtimeDetails;
 use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::{AmbiguousOffset, TimeZone};
@@ -8,6 +9,7 @@ use jiff::tz::{AmbiguousOffset, TimeZone};
 /// The last instant, in Unix ms, that is still in the year 9999 in every time zone. RFC 3339 cannot express later
 /// years.
 pub const MAX_MS: u64 = 253_402_207_200_999;
+const NIGHT_MS: u64 = 6 * 3_600_000;
 
 /// Parses an RFC 3339 time into Unix ms. Returns `None` if it is invalid or before 1970.
 pub fn parse_rfc3339_ms(text: &str) -> Option<u64> {
@@ -31,6 +33,13 @@ pub fn format_wall_time(ms: u64, zone: &str) -> String {
 /// The local date of a time in `zone`.
 pub fn date_of(ms: u64, zone: &TimeZone) -> Date {
     timestamp(ms).to_zoned(zone.clone()).date()
+}
+
+/// The end of a showtime that runs for several days. An evening that is over by six the next morning does not.
+pub fn runs_until_ms(details: &ShowtimeDetails) -> Option<u64> {
+    let end_ms = details.ends_at_ms.filter(|end_ms| *end_ms > details.starts_at_ms.saturating_add(NIGHT_MS))?;
+    let zone = TimeZone::get(&details.zone).unwrap_or(TimeZone::UTC);
+    (date_of(end_ms - NIGHT_MS - 1, &zone) > date_of(details.starts_at_ms, &zone)).then_some(end_ms)
 }
 
 /// The start of a day in `zone`, in Unix ms.

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use booking::catalogue::{EventState, Showtime, ShowtimeState};
+use booking::catalogue::{Showtime, ShowtimeState};
 use booking::customers::activity::{UsualSeats, Visit};
 use booking::ids::{CustomerId, EventId, HoldId, OrderId, ShowtimeId};
 use booking::selling::orders::{BookingReference, Order, TicketPlace};
@@ -13,7 +13,6 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::credit::{self, CreditJson};
-use crate::catalogue::programme::tickets::{is_or_will_be_on_sale, sales_begin_ms};
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
 
@@ -120,12 +119,11 @@ impl UsualSeatsJson {
         let offer = |showtime: &Arc<Showtime>| {
             let inventory = state.inventory(showtime.id).filter(|inventory| inventory.plan().venue == venue)?;
             let seats: Vec<u32> = seat_ids.iter().map(|id| inventory.plan().seat_number(id)).collect::<Option<_>>()?;
-            state.event(showtime.event).filter(|event| event.details.state == EventState::Published)?;
             let available = seats.iter().all(|seat| inventory.is_free(*seat));
             Some(OfferJson { showtime: ShowtimeJson::new(&ShowtimeView::current(state, showtime.id)?), available })
         };
         let coming = state.showtimes_by_start(Some(latest.showtime.organization), (now_ms, ShowtimeId(0)), u64::MAX);
-        let on_sale = coming.filter(|one| is_or_will_be_on_sale(one, now_ms) && sales_begin_ms(one, now_ms).is_none());
+        let on_sale = coming.filter(|one| state.is_on_sale(one, now_ms));
         let offers = on_sale.filter(|one| !booked.contains(&one.id)).filter_map(offer).take(OFFERS_MAX).collect();
         let plan = state.plan(latest.showtime.details.plan)?;
         let seats: BTreeMap<_, _> = seat_ids.iter().filter_map(|id| Some((plan.seat_number(id)?, *id))).collect();

@@ -51,7 +51,7 @@ pub(super) fn performances(source: &Source, output: &mut Output, name: &str) -> 
             "waitlist_settings": state.waitlist(id).map(|list| waitlist::staff::SettingsJson::from_settings(&list.settings)),
             "queue_settings": state.queue(id).map(|queue| queues::settings::SettingsJson::from_settings(&queue.settings)),
         });
-        with(showtimes::view(state, showtime, true, source.now_ms), more)
+        with(showtimes::view(&source.app, state, showtime, true, source.now_ms), more)
     });
     output.items(name, all)
 }

@@ -51,6 +51,7 @@ pub const OF_API: &[&str] = &[
     "swaps-changed",
     "tax-kind-required",
     "ticket-refunded",
+    "ticket-taken-back",
     "ticket-transferred",
     "upgrade-in-progress",
     "valid_until",

@@ -8,6 +8,7 @@ pub(crate) mod people;
 pub(crate) mod places;
 pub(crate) mod presales;
 pub(crate) mod prices;
+pub(crate) mod public_price;
 pub(crate) mod time;
 
 /// Serde needs a function for a field whose default is true.

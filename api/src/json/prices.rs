@@ -14,6 +14,7 @@ use utoipa::ToSchema;
 
 use crate::http::problem::{Kind, Problem};
 use crate::json::money::MoneyJson;
+use crate::json::public_price;
 use crate::json::time::Time;
 
 /// A price that is valid until a certain time.
@@ -136,7 +137,7 @@ impl From<PerJson> for Per {
     }
 }
 
-/// Either `amount`, or `basis_points` of the price.
+/// Either `amount`, or `basis_points` of the price. A ticket at no price has no fees, nor has an order of only such.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = Fee)]
@@ -429,6 +430,11 @@ pub(crate) struct TierPricesJson {
     /// Highest `total`.
     #[serde(skip_serializing_if = "Option::is_none")]
     to: Option<MoneyJson>,
+    /// The cheapest type that everybody can have now; absent if the tier has only one. It is the default type, or one
+    /// with some of its quota left whose name says no more than that it is early, such as "Early bird" or "Phase 1".
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    suggested: Option<Box<str>>,
     ticket_types: Vec<TicketPriceJson>,
 }
 
@@ -458,7 +464,9 @@ pub(crate) fn current_prices(
             further: money(details.prices.additional_ticket_cost(index, nth, now_ms).unwrap_or_default()),
             left: ticket_type.quota.and_then(|_| state.quota_left(showtime, &ticket_type.id)),
         };
-        TierPricesJson { tier: tier.id.clone(), from, to, ticket_types: offered.map(price).collect() }
+        let cheapest = public_price::cheapest(state, showtime, index, now_ms).filter(|_| tier.types.len() > 1);
+        let suggested = cheapest.map(|(ticket_type, _)| ticket_type.id.clone());
+        TierPricesJson { tier: tier.id.clone(), from, to, suggested, ticket_types: offered.map(price).collect() }
     };
     (0_u16..).zip(&details.prices.tiers).map(tier).collect()
 }

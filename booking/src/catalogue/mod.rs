@@ -297,6 +297,11 @@ impl Showtime {
     pub fn sales_end_ms(&self) -> u64 {
         self.details.on_sale_until_ms.unwrap_or(self.details.starts_at_ms)
     }
+
+    /// When both the showtime and its sale have ended.
+    pub fn over_at_ms(&self) -> u64 {
+        self.details.ends_at_ms.unwrap_or(self.details.starts_at_ms).max(self.sales_end_ms())
+    }
 }
 
 #[derive(Debug, Clone, Default)]

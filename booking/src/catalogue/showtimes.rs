@@ -402,10 +402,8 @@ fn report_schedule_changes(cx: &mut Context, old: &Showtime, new: &ShowtimeDetai
 
 impl Showtime {
     /// Whether the showtime and its sale had ended by then.
-    pub(crate) fn was_over_at(&self, at_ms: u64) -> bool {
-        let details = &self.details;
-        details.state != ShowtimeState::Postponed
-            && details.ends_at_ms.unwrap_or(details.starts_at_ms).max(self.sales_end_ms()) <= at_ms
+    pub fn was_over_at(&self, at_ms: u64) -> bool {
+        self.details.state != ShowtimeState::Postponed && self.over_at_ms() <= at_ms
     }
 }
 

@@ -451,6 +451,14 @@ pub struct ChangeHold {
     pub wanted: PlaceHold,
 }
 
+/// The caller has the order's token, or sells for its organization.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReplaceOrder {
+    pub order: OrderId,
+    /// For one of the order's showtimes.
+    pub hold: PlaceHold,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExtendHold {
     pub id: HoldId,

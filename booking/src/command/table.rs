@@ -55,8 +55,8 @@ use crate::rules_version::{
     CHANGE_FEED, CORRECTIONS, CUSTOMERS, DATE_MISMATCH, EXCHANGES, FIRST_RULES_VERSION as FIRST, FRONT_OF_HOUSE,
     HOLD_CHANGES, HOLDER_TRANSFERS, LETTERS, LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES,
     NAMED_CREDIT, NAMED_LOSSES, ONE_LINK, ORDER_LINES, PACKAGES, PERIODS, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES,
-    RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, TERMINATIONS, UPDATED_BOOKINGS,
-    WAITLISTS, WITHDRAWALS,
+    RECONCILIATION, REMOTE_PAYMENTS, REPLACED_ORDERS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, TERMINATIONS,
+    UPDATED_BOOKINGS, WAITLISTS, WITHDRAWALS,
 };
 use crate::selling::door::{self, Scanned};
 use crate::selling::extras::{self, Extra};
@@ -1540,5 +1540,12 @@ commands! {
         since: DATE_MISMATCH, priority: InProgress, weight: ALONE,
         audit: None,
         lost: Harmless,
+    }
+    /// Cancels an unpaid order and holds other places instead, or does neither.
+    221 ReplaceOrder(Box<ReplaceOrder>) -> Arc<Hold> {
+        rule: holds::replacing::replace(state, cx, actor, c)?,
+        since: REPLACED_ORDERS, priority: InProgress, weight: 16,
+        audit: drafts::hold_overridden(&c.hold),
+        lost: Sale,
     }
 }

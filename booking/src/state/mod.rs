@@ -379,6 +379,7 @@ fn idempotency_expiry(command: &Command, reply: &Result<Reply, Rejection>, now_m
         Command::PlaceHold(_)
             | Command::HoldPackage(_)
             | Command::ChangeHold(_)
+            | Command::ReplaceOrder(_)
             | Command::ExtendHold(_)
             | Command::ReleaseHold(_)
     );

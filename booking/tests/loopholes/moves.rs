@@ -86,7 +86,7 @@ pub(crate) const EXCUSED: [(&str, &str); 9] = [
         "it withdraws and cancels as the moves do, and `rules` tests that it sets a membership's savings off",
         "DeclareTermination ChangeTermination",
     ),
-    ("it prices its places as a new hold does", "ChangeHold"),
+    ("it prices its places as a new hold does", "ChangeHold ReplaceOrder"),
     ("it sells the same gift voucher as `PlaceOrder` does", "OrderGift"),
     ("it only moves a ticket between people who have not paid for it", "TransferHeldTicket"),
     ("it starts a membership that somebody has paid for", "ActivateMembership"),

@@ -69,11 +69,17 @@ export function compile(language, texts, english) {
   return words;
 }
 
-/** The keys of `reasons` are the API's bare codes, which get a prefix to keep them apart from other texts. */
+/**
+ * The keys of `reasons` are the API's bare codes, which get a prefix to keep them apart from other texts. English does not
+ * fill their gaps: the text of the refusal's code does, in the visitor's language.
+ */
 export function compiled(language, name) {
-  const words = compile(language, read(language, name), read('en', name));
+  const own = read(language, name);
+  const words = compile(language, own, read('en', name));
   if (name !== 'reasons') return words;
-  return Object.fromEntries(Object.entries(words).map(([code, text]) => [`reason.${code}`, text]));
+  const known = formsOf(own);
+  const translated = Object.entries(words).filter(([code]) => known.has(code) || known.has(code.split('#')[0]));
+  return Object.fromEntries(translated.map(([code, text]) => [`reason.${code}`, text]));
 }
 
 /** The texts of all files that the build writes, by `LANGUAGE.NAME`. */

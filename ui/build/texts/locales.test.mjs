@@ -35,10 +35,7 @@ test.each(COMPLETE)('%s has every text', (language) => {
 });
 
 /** What staff read in their own words in parts that buyers see, too. */
-const STAFFS_OWN = [
-  ...['state.cancelled', 'state.postponed', 'ticket.code', 'refund.done', 'waitlist', 'order'],
-  ...['paid', 'partly_refunded', 'refunded', 'cancelled', 'failed'].map((state) => `order.${state}`),
-];
+const STAFFS_OWN = ['state.cancelled', 'state.postponed', 'ticket.code', 'refund.done', 'waitlist', 'order'];
 
 test('files that are loaded together leave each other’s texts as they are', () => {
   const base = new Set(keysOf('en', 'base'));

@@ -4,13 +4,15 @@ import { cluster, minutes } from '$lib/api/clock';
 import { type Problem, problemOf } from '$lib/api/problem';
 import { orderFee, repeatedCodes } from '$domain/basket/adjustments';
 import { sumOfLines, ticketsTotal } from '$domain/basket/tickets';
-import { dayShort, lasting, money, time } from '$lib/i18n/format';
+import { dayShort, lastDay, lasting, money, time } from '$lib/i18n/format';
 import { t } from 'texts:widget';
 import { reductionName } from '$domain/orders/reductions';
+import { orderStatusText } from '$domain/orders/status';
 import { cost, type Line, once, places, total } from '$domain/seat-map/cart';
 import { AISLE } from '$domain/seat-map/house';
 import { inWords, seatNamed } from '$domain/showtimes/rows';
-import { buyable, zone } from '$domain/showtimes/sale';
+import { zone } from '$domain/showtimes/sale';
+import { isSelling, saleText, statusAt } from '$domain/showtimes/sale-status';
 import type { Choice } from './choice';
 import { type Child, exact, h, icon } from './dom';
 import {
@@ -36,7 +38,7 @@ type Showtime = Schemas['Showtime'];
 const sumOf = (numbers: number[]) => numbers.reduce((sum, number) => sum + number, 0);
 const ticketsIn = ({ hold }: Held) => hold.places.length + sumOf((hold.areas ?? []).map(({ quantity }) => quantity));
 const nameOf = ({ title, showtime: s }: Held) =>
-  `${title}, ${dayShort(s.starts_at, zone(s))}, ${time(s.starts_at, zone(s))}`;
+  `${title}, ${dayShort(s.starts_at, zone(s))}, ${time(s.starts_at, zone(s))}${lastDay(s)}`;
 const removeButton = (name: string, onclick: () => void) =>
   h('button.round', { 'aria-label': `${t('remove')}: ${name}`, onclick }, icon('M6 6l12 12M18 6 6 18'));
 
@@ -65,14 +67,20 @@ function refusalView(choice: Choice): Child {
 }
 
 function endedView(held: Held, tryAgain: () => void): Child {
-  const { order } = held.hold;
+  const { order, order_status: status } = held.hold;
   if (!order) {
     const kind = held.showtime.timed_entry ? '.slot' : '';
     const again = h('button.button.small', { onclick: tryAgain }, t(`basket.again${kind}`));
     return note('warn', t(`basket.expired${kind}`), nameOf(held), !heldFor(held.showtime.id) && again);
   }
   const onclick = () => leaveFor(`/o/${order}#${held.token}`);
-  return note('good', t('basket.ordered'), '', h('button.button.small', { onclick }, t('basket.order')));
+  const text = status ? orderStatusText(status) : t('basket.order');
+  return note(
+    status === 'booked' ? 'good' : 'warn',
+    text,
+    '',
+    h('button.button.small', { onclick }, t('basket.order')),
+  );
 }
 
 export class Basket {
@@ -227,7 +235,8 @@ export class Basket {
       void this.warning.extend();
     };
     const busy = this.busy || choice?.busy;
-    const selling = buyable(showtime, cluster.now());
+    const status = statusAt(showtime.sale, cluster.now());
+    const selling = isSelling(status);
     const isPending = !!choice && !choice.isHeld && (lines.length > 0 || !!held);
     const ready = !busy && (isPending ? selling || !!held : all.length > 0);
     const next = () => {
@@ -244,7 +253,7 @@ export class Basket {
       {},
       h('h3', { id: 'basket', tabindex: -1 }, t('basket.title')),
       choice && !selling && !held
-        ? note('warn', t('problem.not-on-sale'))
+        ? note('warn', saleText(showtime, status))
         : choice?.isSoldOut && note('warn', t('state.soldout'), '', link(showtime.event, ...whenSoldOut(showtime))),
       h(
         'ul.plain.lines',

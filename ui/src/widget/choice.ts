@@ -8,7 +8,7 @@ import { withProof } from '$domain/queue/proof';
 import { areTogether, bestSeats } from '$domain/seat-map/best';
 import { areaLine, isSame, type Line, linesOf, places, seatLine, wanted } from '$domain/seat-map/cart';
 import { type Area, BLOCKED, COMPANION, FREE, HELD, House, type Shows, type TicketType, WHEELCHAIR } from '$domain/seat-map/house';
-import { assignTypes, type Party, partyOf, partySize, partyTypes, type PartyType, peopleOf, type Place, placesOf, typeIn, withCompanion, withinQuotas, withinSpaces } from '$domain/seat-map/party';
+import { assignTypes, type Party, partyOf, partySize, partyTypes, type PartyType, peopleOf, type Place, placesOf, typeIn, withCompanion, withinQuotas, withinSpaces, withSuggested } from '$domain/seat-map/party';
 import { freeSpaces, hasSpaces, isSpace, savedNeed, saveNeed, spacesIn } from '$domain/seat-map/wheelchair-need';
 import { allowHeld, countOf, readQuotas } from '$domain/seat-map/quotas';
 import { readSeats } from '$domain/seat-map/read';
@@ -76,7 +76,7 @@ export class Choice {
   private constructor(readonly showtime: Schemas['Showtime'], readonly house: House, private readonly event: EventFacts, private readonly watcher: Watcher) {
     this.most = Math.min(showtime.max_places_per_order ?? 10, showtime.max_places_per_buyer ?? Infinity);
     this.types = partyTypes(house.tiers);
-    this.party = partyOf(this.types, Array<string>(Math.min(2, this.most)).fill(''));
+    this.party = partyOf(this.types, withSuggested(house.tiers, Array<string>(Math.min(2, this.most)).fill('')));
     this.told = house.states.slice();
     this.feed = new Feed(showtime.id, {
       open: (failures) => new WebSocket(`${socketNode(failures)}/api/v1/live`, ['usher.live.v1+binary']) as unknown as Socket,

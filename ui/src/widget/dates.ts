@@ -1,11 +1,11 @@
 //! The list of an event's dates. Each opens its seats, or leads to the page of Usher that can help: the queue, the waitlist, the event.
 import { client, given, type Schemas } from '$lib/api/client';
 import { cluster } from '$lib/api/clock';
-import { date, day, money, time, yourTime } from '$lib/i18n/format';
+import { date, day, lastDay, money, time, yourTime } from '$lib/i18n/format';
 import { say } from '$lib/i18n/words.svelte';
-import { buyable, isSoldOut, lowest, opensIn, upcoming, zone } from '$domain/showtimes/sale';
+import { lowest, zone } from '$domain/showtimes/sale';
+import { isRestricted, lateSaleText, saleTag, statusAt, upcoming, wayTo } from '$domain/showtimes/sale-status';
 import type { SlotPicker } from '$domain/showtimes/slot-picker';
-import { stateOnline } from '$domain/showtimes/transfer-cut-off';
 import { type Child, exact, h } from './dom';
 import { isHolding } from './kept';
 import { link, whenSoldOut } from './parts';
@@ -28,11 +28,11 @@ export class Dates {
 
   /** Whether a date's tickets can be chosen in the widget. */
   opens(s: Showtime): boolean {
-    return isHolding(s.id) || (this.sells(s) && !s.queue);
+    return isHolding(s.id) || (this.sells(s) && !s.queue && !isRestricted(statusAt(s.sale, cluster.now())));
   }
 
   private sells(s: Showtime): boolean {
-    return buyable(s, cluster.now()) && !isSoldOut(s);
+    return wayTo(s, cluster.now()) === 'seats';
   }
 
   /** The name of a date's venue; empty until it has been read. */
@@ -48,33 +48,34 @@ export class Dates {
     const now = cluster.now();
     const label = (text: string) => `${text}, ${day(s.starts_at, zone(s))}, ${time(s.starts_at, zone(s))}`;
     const to = (path: string, text: string) => link(s.event, path, text, label(text));
-    const isComing = s.state === 'on_sale' && opensIn(s, now) > 0;
+    const isComing = wayTo(s, now) === 'later';
     if (this.opens(s)) {
       const text = isHolding(s.id) ? word('basket.show') : say('tickets.book');
       return h('button.button.small.go', { 'aria-label': label(text), onclick: () => this.open(s.id) }, text);
     }
     if (s.queue && (this.sells(s) || isComing)) return to(`/q/${s.id}`, say('queue.join'));
-    if (buyable(s, now)) return to(...whenSoldOut(s));
+    if (this.sells(s)) return to(`/s/${s.id}`, say('tickets.book'));
+    if (wayTo(s, now) === 'waitlist') return to(...whenSoldOut(s));
     return isComing && to(`/e/${s.event}`, word('date.details'));
   }
 
-  private row(s: Showtime, cutOffDays: number): Child {
+  private row(s: Showtime): Child {
     const now = cluster.now();
     const part = (shown: Intl.DateTimeFormatOptions) => date(s.starts_at, zone(s), shown);
     const year = part({ year: 'numeric' });
-    const state = isHolding(s.id) ? { word: word('basket.in'), kind: 'ok' } : stateOnline(s, now, cutOffDays);
+    const state = isHolding(s.id) ? { word: word('basket.in'), kind: 'ok' } : saleTag(s, now);
     const price = this.sells(s) && lowest(s);
-    const facts = [price && (price.amount ? say('price.from', { price: money(price, true) }) : say('price.free')), this.venueOf(s), s.moved_from && say('moved', { from: day(s.moved_from, zone(s)) }), s.reason];
+    const facts = [price && (price.amount ? say('price.from', { price: money(price, true) }) : say('price.free')), this.sells(s) && lateSaleText(s), this.venueOf(s), s.moved_from && say('moved', { from: day(s.moved_from, zone(s)) }), s.reason];
     return h('li.date', { key: s.id, 'data-showtime': s.id },
       h('span.day', {}, h('strong', {}, part({ day: 'numeric' }).replace(/\D/g, '')), part({ month: 'short' }), year !== String(new Date(now).getFullYear()) && ` ${year}`),
       h('span.words', {},
-        h('strong', {}, `${part({ weekday: 'long' })}, `, exact(time(s.starts_at, zone(s)))),
+        h('strong', {}, `${part({ weekday: 'long' })}, `, exact(time(s.starts_at, zone(s))), lastDay(s)),
         h('span.small.dim', {}, facts.filter(Boolean).join(' · ')),
         (state.kind !== 'ok' || isHolding(s.id)) && h(`span.tag.${state.kind}`, {}, state.word)),
       this.action(s));
   }
 
-  view(cutOffDays: number): Child {
+  view(): Child {
     const { coming } = this;
     const more = ({ currentTarget }: Event) => {
       const list = (currentTarget as Element).previousElementSibling;
@@ -85,7 +86,7 @@ export class Dates {
     if (!coming.length) return h('p', {}, say('showtimes.none'));
     if (this.picker) return slotsView(this.picker, (s) => this.opens(s), this.open);
     return h('div', {},
-      h('ol.plain', { 'aria-label': say('showtimes') }, ...coming.slice(0, this.shown).map((s) => this.row(s, cutOffDays))),
+      h('ol.plain', { 'aria-label': say('showtimes') }, ...coming.slice(0, this.shown).map((s) => this.row(s))),
       coming.length > this.shown && h('button.button.quiet.small', { onclick: more }, say('more')),
       h('p.small.dim', {}, say('prices.whole'), coming.some((s) => yourTime(s.starts_at, zone(s))) && ` ${say('times.local')}`));
   }

@@ -4,6 +4,7 @@ import { say } from '$lib/i18n/words.svelte';
 import { AISLE, COMPANION, RESTRICTED, WHEELCHAIR } from '$domain/seat-map/house';
 import type { Choice } from './choice';
 import { type Child, h } from './dom';
+import { suggested } from '$domain/seat-map/tiers';
 import { word } from './words';
 
 const NOTES = [[WHEELCHAIR, 'seat.wheelchair'], [COMPANION, 'seat.companion'], [RESTRICTED, 'seat.restricted'], [AISLE, 'seat.aisle']] as const;
@@ -13,7 +14,7 @@ export const notesOf = (attributes: number): string[] => NOTES.filter(([bit]) =>
 
 /** "Row C, Seat 7, €45.00, on the aisle", with its state instead of the price if it cannot be had. */
 export function seatInWords({ house }: Choice, seat: number): string {
-  const price = house.isFree(seat) && house.tiers[house.tier[seat] as number]?.types[0]?.total;
+  const price = house.isFree(seat) && suggested(house.tiers[house.tier[seat] as number])?.total;
   const name = say('seat.name', { row: house.rowOf[seat] ?? '', seat: house.numbers[seat] ?? '' });
   return [name, price ? money(price) : say(STATES[house.states[seat] || 3] ?? 'seat.blocked'), ...notesOf(house.attributes[seat] as number)].join(', ');
 }

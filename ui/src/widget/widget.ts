@@ -2,13 +2,13 @@
 import { answering, type Schemas } from '$lib/api/client';
 import { cluster } from '$lib/api/clock';
 import { type Problem, problemOf } from '$lib/api/problem';
-import { day, time } from '$lib/i18n/format';
+import { day, lastDay, time } from '$lib/i18n/format';
 import { language, say } from '$lib/i18n/words.svelte';
 import { accentTokens } from '$lib/components/colour';
-import { costsMoney, zone } from '$domain/showtimes/sale';
+import { zone } from '$domain/showtimes/sale';
 import { SlotPicker } from '$domain/showtimes/slot-picker';
 import { dayOf, readDates } from '$domain/showtimes/slots';
-import { isBoxOfficeOnly } from '$domain/showtimes/transfer-cut-off';
+import { statusAt } from '$domain/showtimes/sale-status';
 import { Basket } from './basket';
 import { Choice } from './choice';
 import { Dates } from './dates';
@@ -148,10 +148,7 @@ export class Widget {
     };
     const showtime = open ?? this.anyDate;
     const hasOthers = !!dates && (dates.coming.length > 1 || !!open?.timed_entry);
-    const { payment } = event ?? {};
-    const cannotPay = !!payment && !payment.method && !payment.transfer && !!dates?.coming.some(costsMoney);
-    const cutOffDays = payment?.method ? 0 : (payment?.transfer_days ?? 0);
-    const isTooLate = (open ? [open] : (dates?.coming ?? [])).some((s) => isBoxOfficeOnly(s, cluster.now(), cutOffDays));
+    const unpayable = (open ? [open] : (dates?.coming ?? [])).find((s) => statusAt(s.sale, cluster.now()) === 'box_office')?.sale;
     const phone = event?.seller?.phone;
     this.frame.lang = language();
     patch(this.frame, [
@@ -159,11 +156,10 @@ export class Widget {
         open && hasOthers && h('button.round', { 'aria-label': say('back.event'), onclick: back }, icon('M19 12H5m6-7-7 7 7 7')),
         h('div', {},
           h('h2', { tabindex: -1 }, event.title),
-          open && h('p.small.dim', {}, exact([`${day(open.starts_at, zone(open))}, ${time(open.starts_at, zone(open))}`, dates.venueOf(open)].filter(Boolean).join(' · '))))),
+          open && h('p.small.dim', {}, exact([`${day(open.starts_at, zone(open))}, ${time(open.starts_at, zone(open))}${lastDay(open)}`, dates.venueOf(open)].filter(Boolean).join(' · '))))),
       problem ? this.trouble(problem) : !dates && h('p.dim', { role: 'status' }, word('loading')),
-      cannotPay && h('p.note.warn', { role: 'status' }, word('unpayable.none')),
-      isTooLate && h('p.note.warn', { role: 'status' }, word('unpayable.near', { n: cutOffDays }), phone && ' ', phone && exact(phone)),
-      payment?.sales_closed ? h('p.note.warn', { role: 'status' }, word('closed')) : h(seats ? 'div.choice' : 'div', {}, seats ? seats.view() : dates?.view(cutOffDays), ...(showtime ? this.basket.view(showtime, seats?.choice, hasOthers ? back : undefined) : [])),
+      unpayable && h('p.note.warn', { role: 'status' }, unpayable.transfer_days ? word('unpayable.near', { n: unpayable.transfer_days }) : word('unpayable.none'), phone && ' ', phone && exact(phone)),
+      h(seats ? 'div.choice' : 'div', {}, seats ? seats.view() : dates?.view(), ...(showtime ? this.basket.view(showtime, seats?.choice, hasOthers ? back : undefined) : [])),
       !!event?.seller && dates && h('p.small.dim', {}, `${word('seller', { name: event.seller.name })} · `,
         h('a', { href: `${answering()}/legal?of=${event.organization}`, target: '_blank' }, word('seller.legal'))),
       this.warning.view(),

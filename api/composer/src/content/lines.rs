@@ -45,7 +45,7 @@ impl OrderContext<'_> {
             let own = self.order.extras().filter(|(_, _, extra)| extra.showtime == id && extra.collected.is_none());
             let left = own.map(|(nth, line, _)| (line, self.order.left_of_line(nth))).filter(|(_, left)| *left > 0);
             let names: Vec<String> = left.map(|(line, left)| self.line_name(line, left)).collect();
-            let when = self.formatter.format_time_in_zone(details.starts_at_ms, &details.zone);
+            let when = self.formatter.format_showtime(details);
             let title = fill(self.texts.lines.extras, &[("event", &self.state.event(event)?.details.title)]);
             let lines = [vec![when], names, vec![self.texts.lines.collect.to_owned()]].concat();
             (lines.len() > 2).then(|| Card { title, lines, ..Card::default() })

@@ -49,14 +49,14 @@ mod withdrawal;
 use std::sync::Arc;
 
 use booking::State;
-use booking::catalogue::ShowtimeState;
+use booking::catalogue::{ShowtimeDetails, ShowtimeState};
 use booking::finance::books::invoices::Invoice;
 use booking::finance::money::Money;
 use booking::ids::{RefundId, TicketId};
 use booking::messages::contacts::{Channel, ContactId};
 use booking::messages::showtime::{ScheduleChange, ScheduleMessage};
 use booking::messages::{Message, MessageKind};
-use booking::selling::orders::{Order, OrderState, OrderStep, Ticket, TicketPlace};
+use booking::selling::orders::{Order, OrderState, OrderStatus, Ticket, TicketPlace};
 use documents::blocks::DateRow;
 use documents::calendar;
 use documents::format::Formatter;
@@ -72,6 +72,11 @@ use holders::is_held_by;
 pub(crate) use tickets::{EnclosedTickets, Stub};
 use unsubscribe::{UnsubscribeFooter, unsubscribe_footer};
 pub(crate) use visit::Section;
+
+/// For the variables `day` and `time` of a template.
+fn day_and_time(formatter: Formatter, details: &ShowtimeDetails) -> (String, String) {
+    (formatter.format_showtime_days(details), Formatter::format_clock(details.starts_at_ms, &details.zone))
+}
 
 /// The message texts for a BCP 47 tag, and a formatter for their language. If the texts fall back to English, so do the
 /// dates and amounts in them.
@@ -321,8 +326,9 @@ impl<'a> OrderContext<'a> {
 
     /// Names one of several showtimes by its event, day and time.
     fn showtime_name(&self, view: &ShowtimeView) -> String {
-        let (at_ms, zone) = (view.showtime.details.starts_at_ms, &view.showtime.details.zone);
-        let (day, time) = (self.formatter.format_short_date(at_ms, zone), Formatter::format_clock(at_ms, zone));
+        let details = &view.showtime.details;
+        let day = self.formatter.format_showtime_short_days(details);
+        let time = Formatter::format_clock(details.starts_at_ms, &details.zone);
         format!("{}, {day}, {time}", view.title())
     }
 
@@ -378,9 +384,9 @@ impl<'a> OrderContext<'a> {
             Some(notice) => notice.to_owned(),
             None => date,
         };
-        let when = with_notice(self.format_time(view, details.starts_at_ms));
+        let when = with_notice(self.formatter.format_showtime(details));
         let lines = [when, self.venue(view)].into_iter().chain(self.place_labels(view, tickets.iter().copied()));
-        let day = self.formatter.format_short_date(details.starts_at_ms, &details.zone);
+        let day = self.formatter.format_showtime_short_days(details);
         let start = notice.is_none().then(|| Formatter::format_clock(details.starts_at_ms, &details.zone));
         let venue = self.state.venue(view.plan.venue).map(|venue| venue.details.name.to_string());
         let places = self.formatter.format_places(view, tickets.iter().map(|ticket| ticket.place));
@@ -406,8 +412,7 @@ impl<'a> OrderContext<'a> {
         let tickets_of_part = |part: u16| tickets.iter().copied().filter(move |ticket| ticket.part == part);
         let selected_parts = self.selected_parts(&is_selected);
         let first = selected_parts.first().map(|(_, view)| *view);
-        let moment = first.map(|view| self.format_time(view, view.showtime.details.starts_at_ms)).unwrap_or_default();
-        let (day, time) = moment.rsplit_once(", ").unwrap_or((&moment, ""));
+        let (day, time) = first.map(|view| day_and_time(self.formatter, &view.showtime.details)).unwrap_or_default();
         let places = selected_parts.iter().flat_map(|(part, view)| self.place_labels(view, tickets_of_part(*part)));
         let banner = Self::banner(selected_parts.iter().map(|(_, view)| *view));
         let mut content = EmailContent {
@@ -479,12 +484,13 @@ impl<'a> OrderContext<'a> {
 
     fn payment_failed(&self) -> EmailContent {
         let mut content = self.buyer_content(self.texts.buttons.view_order, |_| false);
-        let mut steps = self.order.history.iter().rev().map(|(_, _, step)| step);
-        let ending = steps.find(|step| matches!(step, OrderStep::Lapsed | OrderStep::Failed(_) | OrderStep::Cancelled));
-        let is_cancelled = |view: &ShowtimeView| view.showtime.details.state == ShowtimeState::Cancelled;
-        let is_called_off = !self.showtimes.is_empty() && self.showtimes.iter().all(is_cancelled);
-        content.variables.push(("declined", matches!(ending, Some(OrderStep::Failed(_))).into()));
-        content.variables.push(("cancelled", is_called_off.into()));
+        let status = self.state.order_status(&self.order);
+        content.variables.push(("declined", (status == OrderStatus::Failed).into()));
+        content.variables.push(("cancelled", (status == OrderStatus::CalledOff).into()));
+        let offer_end = self.order.parts.iter().zip(&self.showtimes).find_map(|(part, view)| {
+            Some(self.format_time(view, self.state.offer_stands_until_ms(&self.order, part, self.state.now_ms())?))
+        });
+        content.variables.push(("until", offer_end.unwrap_or_default().into()));
         content
     }
 

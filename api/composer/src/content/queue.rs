@@ -20,7 +20,7 @@ pub(super) fn content(
     let (texts, formatter) = texts_and_formatter(language);
 
     let details = &view.showtime.details;
-    let starts_at = formatter.format_time_in_zone(details.starts_at_ms, &details.zone);
+    let starts_at = formatter.format_showtime(details);
     let link = match links {
         // The pass is in the query string, so that the link works without JavaScript.
         Links::Shown => format!("{}/q/{id}?pass={}", composer.base_url, composer.signer.queue_pass(id, to)),

@@ -40,11 +40,7 @@ pub(super) fn content(state: &State, message: &ReservationMessage) -> Option<Ema
         .then(|| fill(texts.unpaid.reason, &[("reason", &details.reason)]));
     let text = fill(text, &[("until", &until), ("planned", &planned)]);
     let venue = state.venue(view.plan.venue).map(|venue| venue.details.name.to_string());
-    let when = if is_postponed {
-        formatter.texts.postponed.to_owned()
-    } else {
-        formatter.format_time_in_zone(details.starts_at_ms, &details.zone)
-    };
+    let when = if is_postponed { formatter.texts.postponed.to_owned() } else { formatter.format_showtime(details) };
     let mut lines: Vec<String> = [when].into_iter().chain(venue).collect();
     lines.extend(places(&view, hold.map(|hold| &**hold), formatter));
     lines.extend(

@@ -25,8 +25,8 @@ pub(super) fn content(
         SaleStatus::Opens(from_ms) => formatter.format_time_in_zone(from_ms, &details.zone),
         SaleStatus::Open => String::new(),
     };
-    let moment = formatter.format_time_in_zone(details.starts_at_ms, &details.zone);
-    let (day, time) = moment.rsplit_once(", ").unwrap_or((&moment, ""));
+    let moment = formatter.format_showtime(details);
+    let (day, time) = super::day_and_time(formatter, details);
     let venue = state.venue(view.plan.venue).map(|venue| venue.details.name.to_string()).unwrap_or_default();
     Some(EmailContent {
         language: texts.language,

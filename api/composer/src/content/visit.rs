@@ -99,7 +99,10 @@ impl OrderContext<'_> {
         let doors = Some(self.doors_open(view)).filter(|time| !time.is_empty());
         let doors = doors.map(|time| fill(texts.doors, &[("time", &time)]));
         let ends = if view.is_timed_entry() { texts.slot_ends } else { texts.ends };
-        let end = details.ends_at_ms.map(|ms| fill(ends, &[("time", &Formatter::format_clock(ms, &details.zone))]));
+        let last_day = documents::time::runs_until_ms(details).map(|ms| self.formatter.format_day(ms, &details.zone));
+        let (ends, day) = last_day.map_or((ends, String::new()), |day| (texts.ends_on_day, day));
+        let time = details.ends_at_ms.map(|ms| Formatter::format_clock(ms, &details.zone));
+        let end = time.map(|time| fill(ends, &[("day", &day), ("time", &time)]));
         let age = self.state.event(view.showtime.event).and_then(|event| event.details.age_limit);
         let age = age.map(|years| self.formatter.texts.minimum_age.replace("{}", &years.to_string()));
         [doors, end, age].into_iter().flatten().collect::<Vec<_>>().join(" ")

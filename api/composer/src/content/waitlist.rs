@@ -44,16 +44,13 @@ pub(super) fn content(
         let token = if links == Links::Shown { composer.signer.waitlist_token(entry) } else { "…".to_owned() };
         format!("{}/w/{id}#{token}", composer.base_url)
     };
-    let moment = formatter.format_time_in_zone(details.starts_at_ms, &details.zone);
-    let (day, time) = moment.rsplit_once(", ").unwrap_or((&moment, ""));
+    let moment = formatter.format_showtime(details);
+    let (day, time) = super::day_and_time(formatter, details);
     let venue = state.venue(view.plan.venue).map(|venue| venue.details.name.to_string()).unwrap_or_default();
     let places = places(&view, hold.map(|hold| &**hold), formatter);
     // For an invitation to an extra showtime, find the showtime that the person originally waited for.
     let old = state.invited_from(id).next().and_then(|old| state.entry(old));
-    let old_date = old.and_then(|old| state.showtime(old.showtime)).map(|old| {
-        let details = &old.details;
-        formatter.format_time_in_zone(details.starts_at_ms, &details.zone)
-    });
+    let old_date = old.and_then(|old| state.showtime(old.showtime)).map(|old| formatter.format_showtime(&old.details));
     let variables = vec![
         ("waits_for", old_date.unwrap_or_default().into()),
         ("still_waits", old.is_some_and(|old| old.state == EntryState::Waiting).into()),

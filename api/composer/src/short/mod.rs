@@ -75,7 +75,7 @@ fn sentence(state: &State, kind: &MessageKind, content: &EmailContent, has_link:
             ScheduleChange::Postponed => texts.short.postponed,
             ScheduleChange::Cancelled => texts.short.cancelled,
         };
-        (text, formatter.format_time_in_zone(details.starts_at_ms, &details.zone))
+        (text, formatter.format_showtime(details))
     } else if let MessageKind::Waitlist(id, WaitlistMessageKind::Offered | WaitlistMessageKind::Invited) = kind {
         let entry = state.entry(*id)?;
         let EntryState::Offered(hold) = entry.state else { return None };

@@ -29,7 +29,7 @@ fn fields(content: &PassContent) -> Value {
     let (formatter, showtime_view, details) =
         (content.formatter, &content.showtime_view, &content.showtime_view.showtime.details);
     // Format the date here, because Wallet would use the phone's language and time zone.
-    let date_time = formatter.format_time_in_zone(details.starts_at_ms, &details.zone);
+    let date_time = formatter.format_showtime(details);
     let mut auxiliary = Vec::new();
     let mut back = vec![field(
         "venue",

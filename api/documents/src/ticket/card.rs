@@ -34,7 +34,7 @@ impl Formatter {
         let when = if details.state == ShowtimeState::Postponed {
             self.texts.card.no_date.to_owned()
         } else {
-            format!("{}, {}", self.format_short_date(at_ms, zone), Self::format_clock(at_ms, zone))
+            format!("{}, {}", self.format_showtime_short_days(details), Self::format_clock(at_ms, zone))
         };
         let venue = state.venue(view.plan.venue).filter(|venue| venue.id != usual);
         let notice = (details.state == ShowtimeState::Cancelled).then(|| self.texts.cancelled.to_owned());

@@ -143,7 +143,7 @@ impl PrintedTicket {
             organizer: organization.name.to_string(),
             heading: texts.ticket,
             title: event.title.to_string(),
-            date_time: format_time(details.starts_at_ms),
+            date_time: formatter.format_showtime(details),
             venue: venue.name.to_string(),
             address: crate::venue::address(venue, ", "),
             warning: warning(formatter, showtime_view).to_owned(),

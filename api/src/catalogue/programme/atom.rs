@@ -72,7 +72,7 @@ pub(crate) async fn read(
 ) -> Result<ApiResponse, Problem> {
     let (name, events, index) = {
         let state = app.read(request.consistency(Consistency::Local)?).await?;
-        let (name, events) = listed_events(&state, id, EVENTS_MAX)?;
+        let (name, events) = listed_events(&app, &state, id, EVENTS_MAX)?;
         (name, events, state.index())
     };
     let text = feed(id, &name, &events, base_url(&app));

@@ -54,7 +54,7 @@ pub(crate) async fn read(
 ) -> Result<ApiResponse, Problem> {
     let (name, events, index, epoch) = {
         let state = app.read(request.consistency(Consistency::Local)?).await?;
-        let (name, events) = listed_events(&state, id, EVENTS_MAX)?;
+        let (name, events) = listed_events(&app, &state, id, EVENTS_MAX)?;
         (name, events, state.index(), state.meta().epoch)
     };
     let text = organization_calendar(&name, &events, base_url(&app), epoch);

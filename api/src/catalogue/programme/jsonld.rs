@@ -8,6 +8,7 @@ use documents::money::format_decimal;
 use documents::time::format_local;
 use serde_json::{Map, Value, json};
 
+use super::sale::SaleStatus;
 use super::{PublicEvent, PublicShowtime, base_url, find_public_event};
 use crate::app::App;
 use crate::catalogue::events::description;
@@ -127,21 +128,40 @@ fn showtime_json(
     };
     put("eventStatus", format!("https://schema.org/{status}").into());
     put("location", venue_json(showing));
-    if let (Some((low, high, currency)), ShowtimeState::OnSale) = (showing.prices, details.state) {
-        let availability = if showing.tickets.is_sold_out() { "SoldOut" } else { "InStock" };
-        let low = showing.tickets.price_from.map_or(low, |price| price.amount);
-        let fields = [
-            ("lowPrice", Value::from(format_decimal(low, currency))),
-            ("highPrice", format_decimal(high, currency).into()),
-            ("priceCurrency", currency.to_string().into()),
-            ("availability", format!("https://schema.org/{availability}").into()),
-            ("url", format!("{base}{}", public_event.path).into()),
-        ];
-        let from = details.on_sale_from_ms.map(|from| ("validFrom", format_local(from, &details.zone).into()));
-        let offer = object("AggregateOffer", fields.into_iter().chain(from));
+    if let Some(offer) = offer_json(showing, &format!("{base}{}", public_event.path)) {
         put("offers", offer);
     }
     event
+}
+
+fn offer_json(showing: &PublicShowtime, url: &str) -> Option<Value> {
+    let details = &showing.showtime.details;
+    let availability = match showing.sale.status {
+        SaleStatus::Open | SaleStatus::Few => Some("InStock"),
+        SaleStatus::BoxOffice => Some("InStoreOnly"),
+        SaleStatus::SoldOut => Some("SoldOut"),
+        // No value says "not yet", so `validFrom` alone does.
+        SaleStatus::Presale | SaleStatus::NotYet | SaleStatus::Paused => None,
+        SaleStatus::MembersOnly
+        | SaleStatus::CodeOnly
+        | SaleStatus::Closed
+        | SaleStatus::Postponed
+        | SaleStatus::Cancelled
+        | SaleStatus::Over => return None,
+    };
+    let (low, high, currency) = showing.prices?;
+    let low = showing.tickets.price_from.map_or(low, |price| price.amount);
+    let local = |ms| format_local(ms, &details.zone);
+    let fields = [
+        ("lowPrice", Some(format_decimal(low, currency))),
+        ("highPrice", Some(format_decimal(high, currency))),
+        ("priceCurrency", Some(currency.to_string())),
+        ("availability", availability.map(|name| format!("https://schema.org/{name}"))),
+        ("url", Some(url.to_owned())),
+        ("validFrom", details.on_sale_from_ms.map(local)),
+        ("validThrough", showing.sale.closes_at.map(|at| local(at.0))),
+    ];
+    Some(object("AggregateOffer", fields.into_iter().filter_map(|(name, value)| Some((name, value?.into())))))
 }
 
 fn graph(events: impl Iterator<Item = Map<String, Value>>) -> Value {
@@ -151,8 +171,7 @@ fn graph(events: impl Iterator<Item = Map<String, Value>>) -> Value {
 /// Slots are opening hours rather than events, so they are one `Event` from the first day to the last.
 fn slots_json(common: Map<String, Value>, public_event: &PublicEvent, base: &str) -> Option<Map<String, Value>> {
     let open = || public_event.showtimes.iter().filter(|slot| !slot.showtime.is_called_off());
-    let offered =
-        open().min_by_key(|slot| (slot.showtime.details.state != ShowtimeState::OnSale, slot.tickets.is_sold_out()));
+    let offered = open().min_by_key(|slot| slot.sale.advertising_rank(slot.tickets));
     let day = |slot: &PublicShowtime| {
         let local = format_local(slot.showtime.details.starts_at_ms, &slot.showtime.details.zone);
         Value::from(local.split('T').next().unwrap_or_default())
@@ -189,7 +208,7 @@ pub(crate) async fn read(
 ) -> Result<ApiResponse, Problem> {
     let (public_event, index) = {
         let state = app.read(request.consistency(Consistency::Local)?).await?;
-        (find_public_event(&state, id)?, state.index())
+        (find_public_event(&app, &state, id)?, state.index())
     };
     let base = base_url(&app);
     let common = common_fields(&public_event, base, usize::MAX);

@@ -1,10 +1,12 @@
 //! The programme for other sites and clients: schema.org data, an organization's calendars and feeds, the sitemap, the
-//! addresses of events and the tickets that are left. All responses are public and do not depend on the caller.
+//! addresses of events, the tickets that are left and whether they can be booked. All responses are public and do not
+//! depend on the caller.
 
 pub(crate) mod address;
 pub(crate) mod atom;
 pub(crate) mod calendar;
 pub(crate) mod jsonld;
+pub(crate) mod sale;
 pub(crate) mod sitemap;
 pub(crate) mod tickets;
 
@@ -18,6 +20,7 @@ use booking::ids::{EventId, OrganizationId, ShowtimeId};
 use crate::app::App;
 use crate::catalogue::{images, visibility};
 use crate::http::problem::{Kind, Problem};
+use sale::Sale;
 use tickets::TicketsLeft;
 
 /// The most showtimes of one event to include. Upcoming ones are kept first.
@@ -34,8 +37,9 @@ pub(crate) struct PublicShowtime {
     /// When the showtime or its venue last changed.
     pub(crate) changed_at_ms: u64,
     pub(crate) tickets: TicketsLeft,
+    pub(crate) sale: Sale,
     pub(crate) has_queue: bool,
-    /// The lowest price of a default ticket type and the highest of any type, including all fees and taxes, in minor
+    /// The lowest price for everybody and the highest of any type, including all fees and taxes, in minor
     /// units, whether or not such places are left.
     pub(crate) prices: Option<(i64, i64, Currency)>,
 }
@@ -60,11 +64,11 @@ impl PublicEvent {
     }
 }
 
-fn prices(showtime: &Showtime, now_ms: u64) -> Option<(i64, i64, Currency)> {
+fn prices(state: &State, showtime: &Showtime, now_ms: u64) -> Option<(i64, i64, Currency)> {
     let details = &showtime.details;
     let ranges = showtime.tier_of_category.iter().flatten().filter_map(|tier| details.prices.cost_range(*tier, now_ms));
     let high = ranges.map(|(_, high)| high).max()?;
-    Some((tickets::lowest_default_price(showtime, now_ms)?, high, details.currency))
+    Some((tickets::lowest_price(state, showtime, now_ms)?, high, details.currency))
 }
 
 /// The cluster's first public URL, without a trailing slash.
@@ -72,50 +76,53 @@ pub(crate) fn base_url(app: &App) -> &str {
     app.config.public_urls.first().map_or("", |url| url.trim_end_matches('/'))
 }
 
-fn public_showtime(state: &State, showtime: &Arc<Showtime>) -> Option<PublicShowtime> {
+fn public_showtime(app: &App, state: &State, showtime: &Arc<Showtime>) -> Option<PublicShowtime> {
     let venue = state.venue(state.inventory(showtime.id)?.plan().venue)?.clone();
+    let now_ms = app.now_ms();
+    let tickets = TicketsLeft::of_showtime(state, showtime, now_ms);
     Some(PublicShowtime {
         showtime: showtime.clone(),
         changed_at_ms: showtime.changed_at_ms.max(state.venue_changed_at_ms(venue.id).unwrap_or_default()),
         venue,
-        tickets: TicketsLeft::of_showtime(state, showtime, state.now_ms()),
+        tickets,
+        sale: Sale::public(app, state, showtime, tickets, now_ms),
         has_queue: state.has_queue(showtime.id),
-        prices: prices(showtime, state.now_ms()),
+        prices: prices(state, showtime, now_ms),
     })
 }
 
-fn is_over(showtime: &Showtime, now_ms: u64) -> bool {
-    showtime.details.ends_at_ms.unwrap_or(showtime.details.starts_at_ms) < now_ms
-}
-
-fn with_all_showtimes(state: &State, event: &Arc<Event>) -> PublicEvent {
+fn with_all_showtimes(app: &App, state: &State, event: &Arc<Event>) -> PublicEvent {
     let mut public: Vec<_> = state.showtimes_of(event.id).filter(|one| visibility::is_public(event, one)).collect();
-    public.sort_by_key(|showtime| (is_over(showtime, state.now_ms()), showtime.details.starts_at_ms));
-    build_public_event(state, event, public.into_iter().take(SHOWTIMES_MAX))
+    public.sort_by_key(|showtime| (showtime.was_over_at(state.now_ms()), showtime.details.starts_at_ms));
+    build_public_event(app, state, event, public.into_iter().take(SHOWTIMES_MAX))
 }
 
 /// An event with the showtimes that its page shows, in a time that does not depend on the number of past ones.
-pub(crate) fn with_coming_showtimes(state: &State, event: &Arc<Event>, now_ms: u64) -> PublicEvent {
+pub(crate) fn with_coming_showtimes(app: &App, state: &State, event: &Arc<Event>) -> PublicEvent {
+    let (now_ms, has_slots) = (app.now_ms(), event.details.timed_entry.is_some());
     let public = |from_ms, until_ms| {
         let all = state.showtimes_of_by_start(event.id, (from_ms, ShowtimeId(0)), until_ms);
         all.filter(|showtime| visibility::is_public(event, showtime))
     };
-    if event.details.timed_entry.is_some() {
+    let is_shown =
+        |one: &&Arc<Showtime>| if has_slots { now_ms < one.sales_end_ms() } else { !one.was_over_at(now_ms) };
+    let begun: Vec<_> = public(0, now_ms).rev().take(BEGUN_MAX).filter(is_shown).collect();
+    let mut coming = begun.into_iter().rev().chain(public(now_ms, u64::MAX));
+    if has_slots {
         // The last slot says until when the event runs.
-        let mut coming = public(now_ms, u64::MAX);
         let last = coming.next_back();
-        return build_public_event(state, event, coming.take(SLOTS_MAX).chain(last));
+        return build_public_event(app, state, event, coming.take(SLOTS_MAX).chain(last));
     }
-    let running: Vec<_> = public(0, now_ms).rev().take(BEGUN_MAX).filter(|one| !is_over(one, now_ms)).collect();
-    build_public_event(state, event, running.into_iter().rev().chain(public(now_ms, u64::MAX)).take(SHOWTIMES_MAX))
+    build_public_event(app, state, event, coming.take(SHOWTIMES_MAX))
 }
 
 fn build_public_event<'a>(
+    app: &App,
     state: &State,
     event: &Arc<Event>,
     showtimes: impl Iterator<Item = &'a Arc<Showtime>>,
 ) -> PublicEvent {
-    let showings = showtimes.filter_map(|showtime| public_showtime(state, showtime)).collect();
+    let showings = showtimes.filter_map(|showtime| public_showtime(app, state, showtime)).collect();
     let organizer = state.organization(event.organization).map_or_else(Box::default, |o| o.name.clone());
     let event_images = event.details.images.iter();
     let pictures = event_images.filter_map(|i| Some((images::widest_url(i, state)?, i.alt.clone()))).collect();
@@ -123,18 +130,19 @@ fn build_public_event<'a>(
 }
 
 /// Looks up a public event, whether listed or unlisted.
-pub(crate) fn find_public_event(state: &State, id: EventId) -> Result<PublicEvent, Problem> {
+pub(crate) fn find_public_event(app: &App, state: &State, id: EventId) -> Result<PublicEvent, Problem> {
     let event = state.event(id).filter(|e| visibility::event_is_public(e)).ok_or_else(|| Kind::NotFound.problem())?;
-    Ok(with_all_showtimes(state, event))
+    Ok(with_all_showtimes(app, state, event))
 }
 
 /// An organization's name and its listed events, the newest first.
 pub(crate) fn listed_events(
+    app: &App,
     state: &State,
     id: OrganizationId,
     max: usize,
 ) -> Result<(Box<str>, Vec<PublicEvent>), Problem> {
     let organization = state.organization(id).ok_or_else(|| Kind::NotFound.problem())?;
     let listed = state.events().rev().filter(|e| e.organization == id && visibility::event_is_listed(e));
-    Ok((organization.name.clone(), listed.take(max).map(|e| with_all_showtimes(state, e)).collect()))
+    Ok((organization.name.clone(), listed.take(max).map(|e| with_all_showtimes(app, state, e)).collect()))
 }

@@ -1,13 +1,16 @@
-//! What the programme says about tickets: whether there are any left, and the lowest price that an adult can still get.
+//! What the programme says about tickets: whether there are any left, and the lowest price that everybody can get.
 //! This is read from the counts that the inventory keeps for each category, so it is cheap enough for every request.
 
 use booking::State;
-use booking::catalogue::{Showtime, ShowtimeState};
+use booking::catalogue::Showtime;
 use booking::selling::inventory::PlaceState;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::sale::Sale;
+use crate::app::App;
 use crate::json::money::MoneyJson;
+use crate::json::public_price;
 
 /// Fewer than one place in this many counts as the last tickets.
 const FEW_IS_ONE_IN: u32 = 10;
@@ -24,7 +27,7 @@ pub(crate) enum TicketsStatus {
     SoldOut,
 }
 
-/// The tickets that the public can still get. It does not say whether sales are open.
+/// The tickets that the public can still get. `sale` says whether sales are open.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[schema(as = TicketsLeft)]
 pub(crate) struct TicketsLeft {
@@ -32,21 +35,16 @@ pub(crate) struct TicketsLeft {
     /// How many places are left. Only for a showtime whose status is `few`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) count: Option<u32>,
-    /// The lowest price of a tier's default ticket type, including fees, among the places that are left. Wheelchair
-    /// spaces and companion seats do not count.
+    /// The lowest price that is open to everybody now, including fees, among the places that are left. Wheelchair
+    /// spaces and companion seats do not count. See `suggested` in `prices`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) price_from: Option<MoneyJson>,
 }
 
-/// The all-in price of a tier's default ticket type; `None` if all its types are hidden.
-fn default_price(showtime: &Showtime, tier: u16, now_ms: u64) -> Option<i64> {
-    let prices = &showtime.details.prices;
-    prices.single_ticket_cost(tier, prices.tier(tier)?.default_type()?.0, now_ms)
-}
-
-/// The lowest all-in price of a default ticket type, whether or not such places are left.
-pub(crate) fn lowest_default_price(showtime: &Showtime, now_ms: u64) -> Option<i64> {
-    showtime.tier_of_category.iter().flatten().filter_map(|tier| default_price(showtime, *tier, now_ms)).min()
+/// The lowest price that is open to everybody, whether or not such places are left.
+pub(crate) fn lowest_price(state: &State, showtime: &Showtime, now_ms: u64) -> Option<i64> {
+    let tiers = showtime.tier_of_category.iter().flatten();
+    tiers.filter_map(|tier| Some(public_price::cheapest(state, showtime, *tier, now_ms)?.1)).min()
 }
 
 impl TicketsLeft {
@@ -59,7 +57,7 @@ impl TicketsLeft {
         let (mut free, mut all, mut lowest) = (0_u32, 0_u32, None::<i64>);
         for ((category, tier), counts) in (0_u16..).zip(&showtime.tier_of_category).zip(inventory.by_category()) {
             let Some(tier) = *tier else { continue };
-            let price = default_price(showtime, tier, now_ms);
+            let price = public_price::cheapest(state, showtime, tier, now_ms).map(|(_, price)| price);
             if price.is_none() && !is_presale {
                 continue;
             }
@@ -88,37 +86,12 @@ impl TicketsLeft {
     }
 
     /// The part of a showtime's `ETag` that covers this. `None` while plenty is left at the lowest price.
-    pub(crate) fn etag_variant(self, showtime: &Showtime, now_ms: u64) -> Option<String> {
+    pub(crate) fn etag_variant(self, state: &State, showtime: &Showtime, now_ms: u64) -> Option<String> {
         let price = self.price_from.map(|price| price.amount);
-        let is_usual = self.status == TicketsStatus::Available && price == lowest_default_price(showtime, now_ms);
+        let is_usual = self.status == TicketsStatus::Available && price == lowest_price(state, showtime, now_ms);
         let left = if self.is_sold_out() { Some(0) } else { self.count };
         let left = left.map(|left| left.to_string()).unwrap_or_default();
         (!is_usual).then(|| format!("l{left}f{}", price.unwrap_or(-1)))
-    }
-}
-
-/// Whether the showtime's tickets are on sale now, or will be.
-pub(crate) fn is_or_will_be_on_sale(showtime: &Showtime, now_ms: u64) -> bool {
-    showtime.details.state == ShowtimeState::OnSale
-        && now_ms < showtime.sales_end_ms().min(showtime.details.starts_at_ms)
-}
-
-/// When the showtime's sales begin, if that is still to come.
-pub(crate) fn sales_begin_ms(showtime: &Showtime, now_ms: u64) -> Option<u64> {
-    showtime.details.on_sale_from_ms.filter(|from_ms| *from_ms > now_ms)
-}
-
-/// How well a showtime is suited to being advertised; lower is better. `ui/src/shop/events/next-showtime.ts` ranks
-/// alike.
-pub(crate) fn advertising_rank(showtime: &Showtime, tickets: TicketsLeft, now_ms: u64) -> u8 {
-    if !is_or_will_be_on_sale(showtime, now_ms) {
-        4
-    } else if tickets.is_sold_out() {
-        3
-    } else if sales_begin_ms(showtime, now_ms).is_some() {
-        2
-    } else {
-        u8::from(tickets.price_from.is_none())
     }
 }
 
@@ -131,17 +104,18 @@ pub(crate) struct EventTickets<'a> {
 
 impl<'a> EventTickets<'a> {
     /// `showtimes` must be sorted by their start.
-    pub(crate) fn new(state: &State, showtimes: impl Iterator<Item = &'a Showtime>, now_ms: u64) -> Self {
-        let mut best: Option<(u8, &'a Showtime)> = None;
+    pub(crate) fn new(app: &App, state: &State, showtimes: impl Iterator<Item = &'a Showtime>, now_ms: u64) -> Self {
+        let mut best: Option<((u8, bool), &'a Showtime)> = None;
         let mut left: Option<TicketsLeft> = None;
         let mut compared = 0;
         for showtime in showtimes {
             let tickets = TicketsLeft::of_showtime(state, showtime, now_ms);
-            let rank = advertising_rank(showtime, tickets, now_ms);
+            let sale = Sale::public(app, state, showtime, tickets, now_ms);
+            let rank = sale.advertising_rank(tickets);
             if best.is_none_or(|(best_rank, _)| rank < best_rank) {
                 best = Some((rank, showtime));
             }
-            if !is_or_will_be_on_sale(showtime, now_ms) {
+            if !sale.status.has_sale() {
                 continue;
             }
             let left = left.get_or_insert(TicketsLeft::SOLD_OUT);

@@ -22,6 +22,7 @@ use utoipa::ToSchema;
 use crate::app::{App, CATCH_UP_TIMEOUT};
 use crate::catalogue::images::EventImageBody;
 use crate::catalogue::programme::address::event_path;
+use crate::catalogue::programme::sale::Sale;
 use crate::catalogue::programme::tickets::{EventTickets, TicketsLeft};
 use crate::catalogue::showtimes::ShowtimeStateJson;
 use crate::catalogue::visibility;
@@ -55,6 +56,9 @@ pub(crate) struct ShowtimeJson {
     #[schema(value_type = String)]
     pub(crate) id: ShowtimeId,
     starts_at: Time,
+    /// The end, if it runs for several days. An evening that is over by six the next morning does not.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    runs_until: Option<Time>,
     /// IANA time zone.
     #[schema(value_type = String)]
     zone: Box<str>,
@@ -65,10 +69,11 @@ pub(crate) struct ShowtimeJson {
     venue_name: Box<str>,
     #[schema(value_type = String)]
     city: Box<str>,
-    /// Lowest ticket price, including fees.
+    /// Lowest price of any ticket type, including fees, as the filters compare it. Advertise that of `tickets`.
     #[serde(skip_serializing_if = "Option::is_none")]
     price_from: Option<MoneyJson>,
-    pub(crate) tickets: TicketsLeft,
+    tickets: TicketsLeft,
+    pub(crate) sale: Sale,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -108,7 +113,7 @@ pub(crate) struct HitJson {
     /// What is left over all matching showtimes that are or will be on sale; absent if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) tickets: Option<TicketsLeft>,
-    /// Lowest ticket price of the matching showtimes, including fees.
+    /// Lowest price of any ticket type of the matching showtimes, including fees. Advertise that of `tickets`.
     #[serde(skip_serializing_if = "Option::is_none")]
     price_from: Option<MoneyJson>,
     /// Metres from `near` to the nearest showtime.
@@ -201,23 +206,27 @@ fn values(values: &[FacetCount]) -> Vec<FacetValueJson> {
     values.iter().map(|value| FacetValueJson { value: value.text.clone(), events: value.events }).collect()
 }
 
-fn showtime_json(state: &State, showing: &IndexedShowtime, now_ms: u64) -> Option<ShowtimeJson> {
+fn showtime_json(app: &App, state: &State, showing: &IndexedShowtime, now_ms: u64) -> Option<ShowtimeJson> {
     let (showtime, venue) = (&showing.showtime, &showing.venue);
+    let current = state.showtime(showtime.id)?;
+    let tickets = TicketsLeft::of_showtime(state, current, now_ms);
     Some(ShowtimeJson {
         id: showtime.id,
         starts_at: Time(showtime.details.starts_at_ms),
+        runs_until: documents::time::runs_until_ms(&showtime.details).map(Time),
         zone: showtime.details.zone.clone(),
         state: ShowtimeStateJson::from_state(showtime.details.state),
         venue: venue.id,
         venue_name: venue.details.name.clone(),
         city: venue.details.city.clone(),
         price_from: showing.price(state.now_ms()).map(|(low, _)| MoneyJson::new(low, showtime.details.currency)),
-        tickets: TicketsLeft::of_showtime(state, state.showtime(showtime.id)?, now_ms),
+        tickets,
+        sale: Sale::public(app, state, current, tickets, now_ms),
     })
 }
 
 /// Converts a search hit to JSON. Returns `None` if the caller may no longer see the event.
-fn hit_json(state: &State, caller: &Caller, hit: &Hit, now_ms: u64) -> Option<HitJson> {
+fn hit_json(app: &App, state: &State, caller: &Caller, hit: &Hit, now_ms: u64) -> Option<HitJson> {
     let event = &hit.entry.event;
     let path = event_path(visibility::event(state, caller, event.id)?);
     let matching = hit.showtime_indexes.iter().filter_map(|index| hit.entry.showtimes.get(*index));
@@ -225,7 +234,7 @@ fn hit_json(state: &State, caller: &Caller, hit: &Hit, now_ms: u64) -> Option<Hi
         let current: &Showtime = visibility::showtime(state, caller, showing.showtime.id)?;
         Some((showing, current))
     });
-    let tickets = EventTickets::new(state, visible.clone().map(|(_, current)| current), now_ms);
+    let tickets = EventTickets::new(app, state, visible.clone().map(|(_, current)| current), now_ms);
     let next = tickets.next.and_then(|next| visible.clone().find(|(_, current)| current.id == next.id));
     let listed = visible.take(SHOWTIMES_LISTED_MAX);
     let snippet = pieces(&hit.snippet);
@@ -241,19 +250,19 @@ fn hit_json(state: &State, caller: &Caller, hit: &Hit, now_ms: u64) -> Option<Hi
         category: event.details.category.clone(),
         tags: event.details.tags.clone(),
         languages: event.details.languages.clone(),
-        showtimes: listed.filter_map(|(showing, _)| showtime_json(state, showing, now_ms)).collect(),
+        showtimes: listed.filter_map(|(showing, _)| showtime_json(app, state, showing, now_ms)).collect(),
         showtimes_total: hit.showtime_indexes.len(),
-        next_showtime: next.and_then(|(showing, _)| showtime_json(state, showing, now_ms)),
+        next_showtime: next.and_then(|(showing, _)| showtime_json(app, state, showing, now_ms)),
         tickets: tickets.left,
         price_from: hit.price.map(|(low, currency)| MoneyJson::new(low, currency)),
         distance_m: hit.distance_m,
     })
 }
 
-fn found(state: &State, caller: &Caller, results: &ResultPage, now_ms: u64) -> SearchResultJson {
+fn found(app: &App, state: &State, caller: &Caller, results: &ResultPage, now_ms: u64) -> SearchResultJson {
     let [category, city, tag, language] = &results.facets;
     SearchResultJson {
-        items: results.hits.iter().filter_map(|h| hit_json(state, caller, h, now_ms)).collect(),
+        items: results.hits.iter().filter_map(|h| hit_json(app, state, caller, h, now_ms)).collect(),
         next_cursor: results.next_cursor.clone(),
         total: results.total,
         partial: results.partial,
@@ -334,7 +343,8 @@ impl From<BadParameter> for Problem {
         ("language" = Option<String>, Query, description = "Only in this language; `de` includes `de-AT`"),
         ("near" = Option<String>, Query, description = "Latitude and longitude in degrees, such as `48.4,9.98`"),
         ("within_km" = Option<u32>, Query, description = "Maximum distance from `near`", minimum = 1, maximum = 20037),
-        ("from" = Option<String>, Query, description = "Starts at this time or later; by default now"),
+        ("from" = Option<String>, Query, description = "Starts at this time or later, or is on sale until \
+            later; by default now"),
         ("until" = Option<String>, Query, description = "Starts before this time"),
         ("currency" = Option<String>, Query, description = "Only sold in this currency"),
         ("price_min" = Option<i64>, Query,
@@ -363,7 +373,7 @@ pub(crate) async fn run(app: &App, request: &ReadRequest) -> Result<(SearchResul
     let staff_organization = request.caller.catalogue_organization();
     let now_ms = app.now_ms();
     let (results, index) = app.catalogue.search.find(&query, staff_organization, now_ms)?;
-    let body = found(&app.cluster.state(), &request.caller, &results, now_ms);
+    let body = found(app, &app.cluster.state(), &request.caller, &results, now_ms);
     Ok((body, index))
 }
 

@@ -9,7 +9,7 @@ use axum::extract::State as AxumState;
 use booking::State;
 use booking::catalogue::{Event, Showtime, Venue};
 use booking::ids::{EventId, OrganizationId, ShowtimeId, VenueId};
-use booking::limits::SHOWTIMES_MAX;
+use booking::limits::{DAY_MS, SHOWTIMES_MAX};
 use serde::de::IntoDeserializer;
 use serde::de::value::{Error, StrDeserializer};
 use serde::{Deserialize, Serialize};
@@ -28,6 +28,9 @@ use crate::http::scan::{ScanBounds, ScanPage, scan_page};
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
 use crate::selling::availability::CountsJson;
+
+/// How long before `from` a showtime that is still running is looked for.
+const RUNNING_MAX_MS: u64 = 31 * DAY_MS;
 
 /// A showtime with its event, venue and sales.
 #[derive(Debug, Serialize, ToSchema)]
@@ -91,7 +94,14 @@ impl ListedShowtime {
         ))
     }
 
-    fn into_json(self, state: &State, caller: &Caller, now_ms: u64, unpaid: &mut Unpaid) -> ListedShowtimeJson {
+    fn into_json(
+        self,
+        app: &App,
+        state: &State,
+        caller: &Caller,
+        now_ms: u64,
+        unpaid: &mut Unpaid,
+    ) -> ListedShowtimeJson {
         let Self { showtime, event, venue } = self;
         let (id, organization) = (showtime.id, showtime.organization);
         let takings = || MoneyJson::new(state.takings(id), showtime.details.currency);
@@ -101,7 +111,7 @@ impl ListedShowtime {
             .and_then(|sums| sums.get(&id).copied().filter(|amount| *amount > 0));
         let counts = state.inventory(id).map(|inventory| inventory.total()).unwrap_or_default();
         ListedShowtimeJson {
-            showtime: view(state, &showtime, caller.can_see_unpublished(organization), now_ms),
+            showtime: view(app, state, &showtime, caller.can_see_unpublished(organization), now_ms),
             title: event.details.title.clone(),
             event_state: EventStateJson::from_state(event.details.state),
             venue_name: venue.details.name.clone(),
@@ -138,6 +148,8 @@ struct ShowtimeQuery {
     state: Option<String>,
     from: Option<Time>,
     until: Option<Time>,
+    #[serde(default)]
+    running: bool,
 }
 
 impl ShowtimeFilter {
@@ -174,6 +186,8 @@ impl ShowtimeFilter {
         ("state" = Option<String>, Query, description = "Only in this state, or in one of several separated by commas",
             example = "on_sale,closed"),
         ("from" = Option<Time>, Query, description = "Only starting at this time or later"),
+        ("running" = Option<bool>, Query,
+            description = "Also those that started up to 31 days before `from`, if they or their sales have not ended"),
         ("until" = Option<Time>, Query, description = "Only starting before this time")),
     responses((status = 200, description = "A page of showtimes", body = Page<ListedShowtimeJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
@@ -182,15 +196,21 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let (limit, after) = (query.limit()?, query.after::<ListCursor>()?);
     let filter = ShowtimeFilter::from_query(&asked)?;
     let (from_ms, until_ms) = filter.start_range_ms;
-    let owner = filter.owner(&app.cluster.state());
+    let (owner, now_ms) = (filter.owner(&app.cluster.state()), app.now_ms());
+    let first_ms = if asked.running { from_ms.saturating_sub(RUNNING_MAX_MS) } else { from_ms };
     let next = |state: &State, after: Option<ListCursor>, most: usize| {
-        let after = after.filter(|after| after.0 >= from_ms);
-        let from =
-            after.map_or((from_ms, ShowtimeId(0)), |ListCursor(at_ms, id)| (at_ms, ShowtimeId(id.0.saturating_add(1))));
+        let after = after.filter(|after| after.0 >= first_ms);
+        let from = after
+            .map_or((first_ms, ShowtimeId(0)), |ListCursor(at_ms, id)| (at_ms, ShowtimeId(id.0.saturating_add(1))));
+        let is_due = |one: &&Arc<Showtime>| one.details.starts_at_ms >= from_ms || one.over_at_ms() > now_ms;
         let load = |showtime| ListedShowtime::load(state, showtime);
         match filter.event {
-            Some(event) => state.showtimes_of_by_start(event, from, until_ms).take(most).filter_map(load).collect(),
-            None => state.showtimes_by_start(owner, from, until_ms).take(most).filter_map(load).collect(),
+            Some(event) => {
+                state.showtimes_of_by_start(event, from, until_ms).filter(is_due).take(most).filter_map(load).collect()
+            }
+            None => {
+                state.showtimes_by_start(owner, from, until_ms).filter(is_due).take(most).filter_map(load).collect()
+            }
         }
     };
     let caller = &request.caller;
@@ -203,10 +223,9 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     // fewer than `limit` items.
     let ScanPage { items: matching, next, index } =
         scan_page(&app, ScanBounds { after, limit, scan_max: SHOWTIMES_MAX }, next, is_listed).await;
-    let now_ms = app.now_ms();
     let items = {
         let (state, mut unpaid) = (app.cluster.state(), Unpaid::new());
-        matching.into_iter().map(|listed| listed.into_json(&state, caller, now_ms, &mut unpaid)).collect()
+        matching.into_iter().map(|listed| listed.into_json(&app, &state, caller, now_ms, &mut unpaid)).collect()
     };
     Ok(ApiResponse::ok(&Page { items, next_cursor: next.map(|cursor| cursor.to_string()) })?
         .at_index(index)

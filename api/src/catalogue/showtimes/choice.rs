@@ -68,6 +68,6 @@ pub(crate) async fn write(
     let choice = request.json::<ChoiceJson>()?.into_choice();
     let written = app.write(&request, organization, OfferChoice { organization, showtime, choice }).await?;
     let (showtime, now_ms) = (&written.reply, app.now_ms());
-    let json = view(&app.cluster.state(), showtime, true, now_ms);
+    let json = view(&app, &app.cluster.state(), showtime, true, now_ms);
     written.ok(&json)
 }

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::catalogue::programme::sale::Sale;
 use crate::catalogue::programme::tickets::TicketsLeft;
 use crate::catalogue::venues::check_zone;
 use crate::catalogue::visibility;
@@ -105,7 +106,7 @@ pub(crate) struct ShowtimeBody {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 20)]
     presales: Vec<PresaleJson>,
-    /// End of sales; by default when the showtime starts.
+    /// End of sales; by default when the showtime starts. A time after `ends_at` is replaced by that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     on_sale_until: Option<Time>,
     #[serde(default = "hold_ttl")]
@@ -185,6 +186,9 @@ pub(crate) struct ShowtimeJson {
     local_starts_at: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     local_ends_at: Option<String>,
+    /// The end, if it runs for several days. An evening that is over by six the next morning does not.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    runs_until: Option<Time>,
     /// When the doors open, if the organization has set `doors_minutes`.
     #[serde(skip_serializing_if = "Option::is_none")]
     doors_at: Option<Time>,
@@ -198,6 +202,7 @@ pub(crate) struct ShowtimeJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     choice: Option<choice::ChoiceJson>,
     tickets: TicketsLeft,
+    sale: Sale,
     waitlist: WaitlistSummaryJson,
     /// `true` if buyers have to queue.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -315,7 +320,7 @@ impl ShowtimeBody {
             ends_at_ms: self.ends_at.map(|t| t.0),
             zone,
             on_sale_from_ms: self.on_sale_from.map(|t| t.0),
-            on_sale_until_ms: self.on_sale_until.map(|t| t.0),
+            on_sale_until_ms: self.on_sale_until.map(|until| self.ends_at.map_or(until.0, |end| end.0.min(until.0))),
             hold_ttl_ms: u64::from(self.hold_ttl_seconds) * 1_000,
             max_extensions: self.max_extensions.unwrap_or_else(|| state.usual_extensions()),
             payment_time_ms: u64::from(self.payment_time_seconds) * 1_000,
@@ -366,7 +371,8 @@ fn venue(state: &booking::State, showtime: &Showtime) -> Option<VenueId> {
     state.plan(showtime.details.plan).map(|plan| plan.venue)
 }
 
-pub(crate) fn view(state: &booking::State, s: &Showtime, is_staff: bool, now_ms: u64) -> ShowtimeJson {
+pub(crate) fn view(app: &App, state: &booking::State, s: &Showtime, is_staff: bool, now_ms: u64) -> ShowtimeJson {
+    let tickets = TicketsLeft::of_showtime(state, s, now_ms);
     let doors_ms = u64::from(state.mailing_settings(s.organization).doors_minutes) * 60_000;
     ShowtimeJson {
         id: s.id,
@@ -377,11 +383,13 @@ pub(crate) fn view(state: &booking::State, s: &Showtime, is_staff: bool, now_ms:
         prices: prices::current_prices(state, s, &prices::visible_to(is_staff), now_ms),
         local_starts_at: time::format_local(s.details.starts_at_ms, &s.details.zone),
         local_ends_at: s.details.ends_at_ms.map(|end| time::format_local(end, &s.details.zone)),
+        runs_until: time::runs_until_ms(&s.details).map(Time),
         doors_at: (doors_ms > 0).then(|| Time(s.details.starts_at_ms.saturating_sub(doors_ms))),
         moved_from: s.moved.map(|moved| Time(moved.from_ms)),
         moved_at: s.moved.map(|moved| Time(moved.at_ms)),
         choice: s.open_choice(now_ms).map(choice::ChoiceJson::new),
-        tickets: TicketsLeft::of_showtime(state, s, now_ms),
+        tickets,
+        sale: Sale::public(app, state, s, tickets, now_ms),
         waitlist: WaitlistSummaryJson::new(state, s, now_ms),
         queue: state.has_queue(s.id).then_some(true),
         timed_entry: state.event(s.event).and_then(|event| event.details.timed_entry.map(|()| true)),
@@ -408,7 +416,7 @@ pub(crate) async fn create(
     let written = app.write(&request, organization, command).await?;
     let showtime = &written.reply;
     let now_ms = app.now_ms();
-    let json = app.find_written(|state| Some(view(state, showtime, true, now_ms)))?;
+    let json = app.find_written(|state| Some(view(&app, state, showtime, true, now_ms)))?;
     let json = ShowtimeJson { warnings, ..json };
     Ok(written.created(&json)?.version(showtime.version))
 }
@@ -433,7 +441,7 @@ pub(crate) async fn list(
             visible,
             limit,
             |s| s.id,
-            |s| view(&state, s, request.caller.can_see_unpublished(s.organization), now_ms),
+            |s| view(&app, &state, s, request.caller.can_see_unpublished(s.organization), now_ms),
         ))?
         .with_body_etag())
 }
@@ -448,11 +456,11 @@ pub(crate) async fn read(
     let state = app.read(request.consistency(Consistency::Local)?).await?;
     let showtime = visibility::showtime(&state, &request.caller, id).ok_or_else(|| Kind::NotFound.problem())?;
     let (is_staff, now_ms) = (request.caller.can_see_unpublished(showtime.organization), app.now_ms());
-    let body = view(&state, showtime, is_staff, now_ms);
+    let body = view(&app, &state, showtime, is_staff, now_ms);
     let response = state.ok(&body)?;
     let doors = body.doors_at.map(|at| format!("d{}", at.0));
     let queue = body.queue.map(|_| "q".to_owned());
-    let tickets = body.tickets.etag_variant(showtime, now_ms);
+    let tickets = body.tickets.etag_variant(&state, showtime, now_ms);
     let variants = [
         prices::etag_variant(&showtime.details, is_staff, now_ms),
         prices::quotas_etag_variant(&body.prices),
@@ -461,6 +469,7 @@ pub(crate) async fn read(
         queue,
         body.timed_entry.map(|_| "e".to_owned()),
         tickets,
+        body.sale.etag_variant(),
     ];
     let variant: String = variants.into_iter().flatten().collect();
     Ok(if variant.is_empty() {
@@ -498,7 +507,7 @@ pub(crate) async fn update(
         .accepted_or(|rejection| Problem::rejected(rejection, plan.as_deref()).conflict_unless_conditional(if_match))?;
     let showtime = result.reply()?;
     let now_ms = app.now_ms();
-    let json = app.find_after(result.index, |state| Some(view(state, showtime, true, now_ms))).await?;
+    let json = app.find_after(result.index, |state| Some(view(&app, state, showtime, true, now_ms))).await?;
     let json = ShowtimeJson { warnings, ..json };
     Ok(ApiResponse::ok(&json)?.with_result(&result).version(showtime.version))
 }

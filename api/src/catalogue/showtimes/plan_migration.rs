@@ -201,7 +201,7 @@ pub(crate) async fn change(
         .accepted_or(|rejection| Problem::rejected(rejection, plan.as_deref()).conflict_unless_conditional(if_match))?;
     let showtime = result.reply()?;
     let now_ms = app.now_ms();
-    let outcome = app.find_after(result.index, |state| Some(view(state, showtime, true, now_ms))).await?;
+    let outcome = app.find_after(result.index, |state| Some(view(&app, state, showtime, true, now_ms))).await?;
     let outcome = ShowtimeJson { warnings, ..outcome };
     Ok(ApiResponse::ok(&outcome)?.with_result(&result).version(showtime.version))
 }

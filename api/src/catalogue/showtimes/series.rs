@@ -95,10 +95,11 @@ pub struct SeriesBody {
     #[serde(default)]
     #[schema(minimum = 1, maximum = 10080)]
     duration_minutes: Option<u32>,
-    /// When sales end, in minutes before the start; by default at the start.
+    /// When sales end, in minutes before the start, or after it if negative, but not after the end; by default at
+    /// the start.
     #[serde(default)]
-    #[schema(maximum = 100_000)]
-    sales_end_minutes_before: Option<u32>,
+    #[schema(minimum = -44_640, maximum = 100_000)]
+    sales_end_minutes_before: Option<i32>,
     /// Also create showtimes at times when the event has one at this venue already, such as in a second hall. Without
     /// this, they are refused with the reason `showtime-exists`.
     #[serde(default)]
@@ -298,6 +299,16 @@ fn parse_common_fields(fields: &Map<String, Value>) -> Result<ShowtimeBody, Prob
     parse_value(fields.into()).map_err(|(pointer, detail)| malformed_body(&format!("/showtime{pointer}"), &detail))
 }
 
+fn check_minutes(body: &SeriesBody) -> Result<(), Problem> {
+    if body.duration_minutes.is_some_and(|m| !(1..=10_080).contains(&m)) {
+        return Err(malformed_body("/duration_minutes", "expected 1 to 10080"));
+    }
+    if body.sales_end_minutes_before.is_some_and(|m| !(-44_640..=100_000).contains(&m)) {
+        return Err(malformed_body("/sales_end_minutes_before", "expected -44640 to 100000"));
+    }
+    Ok(())
+}
+
 #[utoipa::path(post, path = "/api/v1/events/{event}/showtimes/series", tag = "Catalogue",
     summary = "Create a series of showtimes",
     description = "Creates up to 500 showtimes from a rule, from single dates, or both: all or none. Times are local \
@@ -328,23 +339,20 @@ pub(crate) async fn create(
     let mut details = shared.into_new(&app.cluster.state(), organization, &resolved)?;
     let warnings = resolved.match_categories(&mut details);
     let (local_times, unused_exceptions) = wall_times(&body)?;
-    if body.duration_minutes.is_some_and(|m| !(1..=10_080).contains(&m)) {
-        return Err(malformed_body("/duration_minutes", "expected 1 to 10080"));
-    }
-    if body.sales_end_minutes_before.is_some_and(|m| m > 100_000) {
-        return Err(malformed_body("/sales_end_minutes_before", "expected at most 100000"));
-    }
+    check_minutes(&body)?;
     // The ids ascend in the order of `times`, so the sorted ids in the command's reply can be matched to `times` by
     // position.
     let id_base = (random_u128() << 16) & ((1 << 80) - 1);
     let has_slots = app.find(|state| state.event(event).map(|found| found.details.timed_entry.is_some())).await?;
     let (starts, adjusted) = resolve_starts(&local_times, &details.zone, has_slots == Some(true))?;
+    let longest = body.duration_minutes.map_or(i64::MAX, i64::from);
+    let sales_end_minutes = body.sales_end_minutes_before.map(|before| longest.min(-i64::from(before)));
     let with_times = |(nth, starts_at_ms): (u128, u64)| ShowtimeTimes {
         id: ShowtimeId::mint(app.now_ms(), id_base | nth),
         starts_at_ms,
         ends_at_ms: body.duration_minutes.map(|m| starts_at_ms + u64::from(m) * 60_000),
         on_sale_from_ms: details.on_sale_from_ms,
-        on_sale_until_ms: body.sales_end_minutes_before.map(|m| starts_at_ms.saturating_sub(u64::from(m) * 60_000)),
+        on_sale_until_ms: sales_end_minutes.map(|m| starts_at_ms.saturating_add_signed(m * 60_000)),
     };
     let times: Vec<ShowtimeTimes> = (0..).zip(starts).map(with_times).collect();
     let to_json = |ids: Option<&[ShowtimeId]>| SeriesJson {

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::catalogue::programme::sale::{Privileges, Sale};
 use crate::catalogue::visibility;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::Id;
@@ -40,6 +41,8 @@ pub(crate) struct VoucherUnlocksJson {
     /// When the presale for this voucher opens.
     #[serde(skip_serializing_if = "Option::is_none")]
     presale_from: Option<Time>,
+    /// For somebody with this code.
+    sale: Sale,
 }
 
 #[utoipa::path(post, path = "/api/v1/showtimes/{showtime}/voucher", tag = "Availability",
@@ -66,8 +69,12 @@ pub(crate) async fn check(
     let showtime_view = ShowtimeView::current(&state, id).ok_or_else(|| Kind::NotFound.problem())?;
     let blocked = block.iter().flat_map(|block| block.seats.iter());
     let areas = block.iter().flat_map(|block| block.areas.iter());
+    let presale_from_ms = presales::for_code(showtime.details.presales(), voucher.id);
+    let has_blocked_places = blocked.clone().next().is_some() || areas.clone().next().is_some();
+    let privileges = Privileges { presale_from_ms, sees_type: &is_visible, has_blocked_places };
     let unlocks = VoucherUnlocksJson {
-        presale_from: presales::for_code(showtime.details.presales(), voucher.id).map(Time),
+        presale_from: presale_from_ms.map(Time),
+        sale: Sale::of_visitor(&app, &state, showtime, privileges),
         price_tiers: prices::tiers(&showtime.details, &is_visible),
         prices: prices::current_prices(&state, showtime, &is_visible, now_ms),
         places: blocked.map(|seat| showtime_view.seat(*seat).to_owned()).collect(),

@@ -130,7 +130,7 @@ pub(super) fn data_json(app: &App, object: &Object) -> DataJson {
             data.event = Some(events::event_json(event, intervals, &state));
         }
         Object::Showtime(showtime) => {
-            data.showtime = Some(showtimes::view(&app.cluster.state(), showtime, true, app.now_ms()));
+            data.showtime = Some(showtimes::view(app, &app.cluster.state(), showtime, true, app.now_ms()));
         }
         Object::Entry(recorded) => {
             let state = app.cluster.state();

@@ -123,7 +123,7 @@ struct DoorListQuery {
 
 /// Door staff need names only until the show is over.
 fn is_over(state: &State, showtime: ShowtimeId) -> bool {
-    let end_ms = state.showtime(showtime).map_or(0, |s| s.details.ends_at_ms.unwrap_or(s.details.starts_at_ms));
+    let end_ms = state.showtime(showtime).map_or(0, |s| s.over_at_ms());
     end_ms + limits::SHOWTIME_OVER_AFTER_MS < state.now_ms()
 }
 

@@ -28,7 +28,7 @@ const MORNING_HOUR: i8 = 6;
 
 /// Makes a door serve all showtimes of the event on the same day, including those that run on past midnight. With
 /// `current`, a first entry more than 15 minutes before the ticket's slot is `too_early`, and one after its end
-/// `too_late`. `day` admits at any time.
+/// `too_late`, unless the slot was on sale in the last 15 minutes. `day` admits at any time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Slots {
@@ -78,5 +78,8 @@ pub(super) fn out_of_time(state: &State, scan: &ScanTicket, now_ms: u64) -> Opti
     if now_ms + EARLY_MS < slot.starts_at_ms {
         return Some("too_early");
     }
-    (now_ms >= slot.ends_at_ms.unwrap_or(slot.starts_at_ms + USUAL_LENGTH_MS)).then_some("too_late")
+    let end_ms = slot.ends_at_ms.unwrap_or(slot.starts_at_ms + USUAL_LENGTH_MS);
+    // Whoever buys at the last moment after the start still has to reach the door.
+    let late_sale_ms = slot.on_sale_until_ms.filter(|until_ms| *until_ms > slot.starts_at_ms);
+    (now_ms >= late_sale_ms.map_or(end_ms, |until_ms| end_ms.max(until_ms + EARLY_MS))).then_some("too_late")
 }

@@ -6,13 +6,13 @@ use std::sync::Arc;
 
 use axum::extract::State as AxumState;
 use booking::command::{
-    Access, AreaQuantity, AreaTickets, BestAvailable, ExtendHold, Overrides, PlaceHold, ReleaseHold, Replaced,
-    SeatType, TypeQuantity,
+    Access, AreaQuantity, AreaTickets, BestAvailable, ExtendHold, Overrides, PlaceHold, ReleaseHold, ReplaceOrder,
+    Replaced, SeatType, TypeQuantity,
 };
 use booking::identity::api_keys::Scope;
 use booking::ids::{HoldId, OrderId, OrganizationId, ShowtimeId, TicketId};
 use booking::selling::best_available;
-use booking::selling::holds::Hold;
+use booking::selling::holds::{Hold, HoldState};
 use booking::selling::inventory::Inventory;
 use booking::selling::memberships::benefits::Beneficiary;
 use booking::selling::presales::Presale;
@@ -33,6 +33,7 @@ use crate::http::write_request::WriteRequest;
 use crate::json::names;
 use crate::selling::memberships::proof::{MemberHeader, Named};
 use crate::selling::orders::new_lines::WantedExtraBody;
+use crate::selling::orders::status::OrderStatusJson;
 use crate::selling::queues::gate::{self, HoldPermission};
 use crate::selling::queues::{ProofHeader, TicketHeader};
 
@@ -170,6 +171,11 @@ pub(crate) struct HoldBody {
     #[serde(default)]
     overrides: Vec<Override>,
     replaces: Option<ReplacedJson>,
+    /// An unpaid order with places at this showtime. It is cancelled, as a whole, if the hold is granted, and stays as
+    /// it is otherwise. The hold can have its places unless people are on the waitlist. Needs the order's token, and is
+    /// only for a new hold at one showtime.
+    #[schema(value_type = Option<String>)]
+    replaces_order: Option<OrderId>,
     /// Held together with the places. When a hold is changed, it keeps its extras unless this is given. Not for a
     /// reservation, an exchange or a package.
     #[schema(max_items = 200)]
@@ -318,6 +324,9 @@ pub(crate) fn hold_command(
     inventory: Option<Arc<Inventory>>,
     permission: HoldPermission,
 ) -> Result<PlaceHold, Problem> {
+    if body.replaces_order.is_some() {
+        return Err(Problem::malformed("body", "/replaces_order", "expected only for a new hold at one showtime"));
+    }
     let staff = if body.overrides.is_empty() { None } else { Some(request.caller.staff(Scope::Sell)?.organization) };
     let [before_sale, after_sale, group] =
         [Override::BeforeSale, Override::AfterSale, Override::Group].map(|flag| body.overrides.contains(&flag));
@@ -381,7 +390,11 @@ pub(crate) async fn place(
     Id(showtime): Id<ShowtimeId>,
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
-    let body: HoldBody = request.json_on_hot_path()?;
+    let mut body: HoldBody = request.json_on_hot_path()?;
+    let replaced = body.replaces_order.take();
+    if let Some(order) = replaced {
+        crate::selling::orders::authorize_change(&app, &request, order).await?;
+    }
     let wants_best = body.wants_best();
     for _ in 0..PLAN_CHANGES_MAX {
         let (showtime_view, inventory) = app
@@ -400,7 +413,10 @@ pub(crate) async fn place(
         let command = hold_command(&app, &request, &showtime_view, &body, inventory, permission)?;
         let sale = (organization, showtime_view.showtime.details.presales());
         let command = body.with_beneficiary(command, &app, &request, sale, None)?;
-        let result = app.propose(&request, organization, command).await?;
+        let result = match replaced {
+            Some(order) => Box::pin(app.propose(&request, organization, ReplaceOrder { order, hold: command })).await?,
+            None => app.propose(&request, organization, command).await?,
+        };
         if let Err(Rejection::PlanChanged) = &result.outcome {
             app.catch_up(result.index).await?;
             continue;
@@ -504,6 +520,10 @@ pub(crate) async fn read(
         (hold, showtime_view, now_ms, can_extend, state.index())
     };
     let mut json = hold_json(&showtime_view, &hold, Some(now_ms), None).with_package(&app, &hold);
+    if let HoldState::Confirmed(order) = hold.state {
+        let state = app.cluster.state();
+        json.order_status = state.order(order).map(|order| OrderStatusJson::new(&state, order));
+    }
     json.extensions_left = json.extensions_left.max(can_extend.into());
     Ok(ApiResponse::ok(&json)?.at_index(index))
 }

@@ -14,6 +14,7 @@ use crate::json::money::MoneyJson;
 use crate::json::places::{self, AreaJson, ReceiptJson, SeatJson};
 use crate::json::time::Time;
 use crate::selling::orders::lines::LineJson;
+use crate::selling::orders::status::OrderStatusJson;
 use crate::selling::packages::holds::{HeldPackage, HeldPackageJson};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
@@ -68,6 +69,9 @@ pub(crate) struct HoldJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     order: Option<OrderId>,
+    /// That order's status. Only returned when you get the hold.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) order_status: Option<OrderStatusJson>,
     /// For the hold of a package. `receipt` and `total` are then for all dates, and the places are those of the first.
     #[serde(skip_serializing_if = "Option::is_none")]
     package: Option<Box<HeldPackageJson>>,
@@ -141,6 +145,7 @@ pub(crate) fn hold_json<'a>(
         now: now_ms.map(Time),
         extensions_left: hold.granted_extensions(&showtime_view.showtime.details),
         order,
+        order_status: None,
         package: None,
     }
 }

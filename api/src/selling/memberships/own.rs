@@ -19,6 +19,7 @@ use super::schemes::SchemeJson;
 use super::view::MembershipJson;
 use crate::app::App;
 use crate::catalogue::programme::base_url;
+use crate::catalogue::programme::sale::{Privileges, Sale};
 use crate::catalogue::visibility;
 use crate::customers::household::{self, NamedJson};
 use crate::http::problem::{Kind, Problem};
@@ -133,6 +134,8 @@ struct BenefitsJson {
     /// When the caller's earliest presale opens, as a member or a subscriber.
     #[serde(skip_serializing_if = "Option::is_none")]
     presale_from: Option<Time>,
+    /// For this member or subscriber.
+    sale: Sale,
     memberships: Vec<EntitlementJson>,
     /// The showtime's price tiers, including the hidden ticket types that the memberships unlock.
     price_tiers: Vec<TierJson>,
@@ -176,8 +179,11 @@ pub(crate) async fn benefits(
             free_companion: one.has_companion_left,
         }
     };
+    let presale_from_ms = presales::for_beneficiary(&state, details.presales(), who, now_ms);
+    let privileges = Privileges { presale_from_ms, sees_type: &is_visible, has_blocked_places: false };
     let json = BenefitsJson {
-        presale_from: presales::for_beneficiary(&state, details.presales(), who, now_ms).map(Time),
+        presale_from: presale_from_ms.map(Time),
+        sale: Sale::of_visitor(&app, &state, &showtime, privileges),
         memberships: entitlements.iter().map(json).collect(),
         price_tiers: prices::tiers(details, &is_visible),
         prices: prices::current_prices(&state, &showtime, &is_visible, now_ms),

@@ -12,6 +12,7 @@
 //! - `payment_status`: whether an order was paid, for browsers without its token
 //! - `remote`: the gift vouchers and bank transfers in an order's JSON
 //! - `search`, `index`: filters for staff, and the index for those by text or state
+//! - `status`: where an order stands for its buyer, and what they can do next
 //! - `view`, `history`, `exchanges`: an order's JSON, and those parts of it
 //! - `waiver`: free places and waived fees
 //!
@@ -39,6 +40,7 @@ pub(crate) mod reseating;
 pub(crate) mod sales;
 mod search;
 pub(crate) mod spreadsheet;
+pub(crate) mod status;
 pub(crate) mod view;
 pub(crate) mod waiver;
 pub(crate) mod without_tickets;

@@ -9,6 +9,7 @@ use booking::ids::OrderId;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::status::OrderStatusJson;
 use super::view::state_name;
 use crate::app::App;
 use crate::http::problem::{Kind, Problem};
@@ -38,6 +39,7 @@ struct StatusQuery {
 pub(crate) struct StatusJson {
     /// The order's state: `pending`, `paid`, `partly_refunded`, `refunded`, `cancelled` or `failed`.
     state: &'static str,
+    status: OrderStatusJson,
     /// The buyer's masked e-mail address, such as `a•••@example.com`. Absent if it was erased.
     #[serde(skip_serializing_if = "Option::is_none")]
     email: Option<String>,
@@ -53,6 +55,6 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
     let id = app.tokens.verify_payment_status(&token).ok_or_else(|| Kind::NotFound.problem())?;
     let state = app.read(Consistency::Linearizable).await?;
     let order = state.order(id).ok_or_else(|| Kind::NotFound.problem())?;
-    let status = StatusJson { state: state_name(order.state), email: mask_email(&order.buyer.email) };
-    state.ok(&status)
+    let status = OrderStatusJson::new(&state, order);
+    state.ok(&StatusJson { state: state_name(order.state), status, email: mask_email(&order.buyer.email) })
 }

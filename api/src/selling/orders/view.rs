@@ -22,6 +22,7 @@ use super::history::{StepJson, is_for_buyers, step};
 use super::lines::{AdditionJson, LineJson, RefundedLineJson};
 use super::payments::{PaymentJson, add_provider_details, exchange_payments, first_payments};
 use super::remote::{self, CreditedJson, GiftJson};
+use super::status::{NextSteps, OrderStatusJson};
 use super::waiver::WaiverJson;
 use crate::app::App;
 use crate::customers::credit::{CreditJson, withheld_of_order};
@@ -73,6 +74,9 @@ pub(super) struct ItemJson<'a> {
     /// The event's title.
     title: &'a str,
     starts_at: Time,
+    /// The end, if it runs for several days. An evening that is over by six the next morning does not.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    runs_until: Option<Time>,
     zone: &'a str,
     places: Vec<SeatJson<'a>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -158,6 +162,10 @@ pub(crate) struct OrderJson<'a> {
     organization: OrganizationId,
     /// `pending`, `paid`, `partly_refunded`, `refunded`, `cancelled` or `failed`.
     state: &'static str,
+    status: OrderStatusJson,
+    /// Absent once the order has been paid.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<NextSteps>,
     buyer: BuyerJson,
     /// The number that gets text messages about the order.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -360,6 +368,7 @@ pub(super) fn item<'a>(order: &Order, part: &OrderPart, showtime_view: &'a Showt
         showtime: part.showtime,
         title: showtime_view.title(),
         starts_at: Time(showtime_view.showtime.details.starts_at_ms),
+        runs_until: documents::time::runs_until_ms(&showtime_view.showtime.details).map(Time),
         zone: &showtime_view.showtime.details.zone,
         places: places::seats(showtime_view, &part.places, None),
         areas: places::areas(showtime_view, &part.places, None),
@@ -407,18 +416,18 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     viewer: OrderViewer,
 ) -> OrderJson<'a> {
     let staff = viewer == OrderViewer::Staff;
-    let (account, updated_at, (text_messages_to, is_stopped), exchange_payment, (lines, additions)) = {
-        let state = read_state();
-        (
-            account_of(&state, order.id).map(|account| (account.mode, account.reference.clone())),
-            Time(state.updated_at_ms(order)),
-            text_messages(&state, order),
-            exchanges::payment(app, &state, order),
-            (LineJson::of_order(app, &state, order, viewer), AdditionJson::all(app, &state, order, viewer)),
-        )
-    };
+    let state = read_state();
+    let account = account_of(&state, order.id).map(|account| (account.mode, account.reference.clone()));
+    let updated_at = Time(state.updated_at_ms(order));
+    let (text_messages_to, is_stopped) = text_messages(&state, order);
+    let exchange_payment = exchanges::payment(app, &state, order);
+    let lines = LineJson::of_order(app, &state, order, viewer);
+    let additions = AdditionJson::all(app, &state, order, viewer);
+    let status = OrderStatusJson::new(&state, order);
+    let next = NextSteps::new(&state, order, app.now_ms());
     let is_email_delayed =
-        !staff && order.state == OrderState::Paid && delays::is_delayed(&read_state(), order.id, app.now_ms());
+        !staff && order.state == OrderState::Paid && delays::is_delayed(&state, order.id, app.now_ms());
+    drop(state);
     let state = (staff || !is_plain(order)).then(read_state);
     let name = |by| state.as_ref().filter(|_| staff).and_then(|state| actor_name(state, by));
     let unless_zero = |amount| (amount != 0).then(|| MoneyJson::new(amount, order.total.currency));
@@ -429,11 +438,14 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
         add_provider_details(state, order, &mut payments);
     }
     let (receipt, campaign) = (Receipt::for_order(order, showtimes).into(), order.campaign.as_ref().filter(|_| staff));
+    let history = order.history.iter().filter(|(.., order_step)| staff || is_for_buyers(order_step));
     let json = OrderJson {
         id: order.id,
         booking_reference: order.booking_reference(),
         organization: order.organization,
         state: state_name(order.state),
+        status,
+        next,
         buyer: buyer_json(order),
         text_messages_to,
         text_messages_stopped: is_stopped.then_some(true),
@@ -470,12 +482,7 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
         asked: order.questions.iter().map(answers::view).collect(),
         placed_at: Time(order.placed_at_ms),
         updated_at,
-        history: order
-            .history
-            .iter()
-            .filter(|(.., order_step)| staff || is_for_buyers(order_step))
-            .map(|entry| step(entry, name(entry.1)))
-            .collect(),
+        history: history.map(|entry| step(entry, name(entry.1))).collect(),
         note: staff.then_some(&*order.note).filter(|note| !note.is_empty()),
         waiver: order.waiver.as_deref().filter(|_| staff).map(WaiverJson::new),
         customer: order.customer.filter(|_| staff).and_then(|id| Some(state.as_ref()?.customer(id)?.id)),

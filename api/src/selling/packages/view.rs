@@ -156,6 +156,11 @@ pub(crate) struct PackageJson {
     version: u64,
 }
 
+/// Whether it can neither be booked now nor later.
+pub(crate) fn is_closed(state: &State, package: &Package, now_ms: u64) -> bool {
+    matches!(sale(&PackageDates::new(state, package, now_ms), now_ms), SaleJson::Over | SaleJson::Unavailable)
+}
+
 fn sale(dates: &PackageDates<'_>, now_ms: u64) -> SaleJson {
     let details = &dates.package.details;
     match dates.check_on_sale(Overrides::default()) {

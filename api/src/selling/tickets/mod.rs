@@ -213,8 +213,13 @@ fn find(app: &App, caller: &Caller, id: TicketId) -> Result<TicketLookup, Proble
     let order = state.order_of_ticket(id).cloned().ok_or_else(|| Kind::NotFound.problem())?;
     let is_holder = order.ticket(id).is_some_and(|ticket| caller.has_ticket(app, &order, ticket));
     if !is_holder && !orders::may_see(app, caller, &order) {
-        let was_holder = caller.ticket_generation(app, &order, id).is_some();
-        return Err(if was_holder { Kind::Conflict.detail(TRANSFERRED_DETAIL) } else { Kind::NotFound.problem() });
+        return Err(if caller.ticket_generation(app, &order, id).is_none() {
+            Kind::NotFound.problem()
+        } else if order.ticket(id).is_some_and(|ticket| ticket.holder.is_none()) {
+            Kind::Conflict.detail("the buyer has taken the ticket back").with_reason("ticket-taken-back")
+        } else {
+            Kind::Conflict.detail(TRANSFERRED_DETAIL)
+        });
     }
     let showtime_views = order_showtimes(&state, &order).ok_or_else(|| Kind::Internal.problem())?;
     Ok(TicketLookup { order, showtime_views, id, index: state.index() })

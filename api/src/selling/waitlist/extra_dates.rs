@@ -48,7 +48,7 @@ pub(super) fn related(
             token: (!for_staff).then(|| app.tokens.entry(id)),
             showtime: entry.showtime,
             starts_at: Time(state.showtime(entry.showtime)?.details.starts_at_ms),
-            state: EntryStateJson::from_state(entry.state),
+            state: EntryStateJson::new(state, entry),
         })
     };
     entries.filter_map(to_json).collect()

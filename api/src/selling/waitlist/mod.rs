@@ -12,6 +12,7 @@ use booking::identity::api_keys::Scope;
 use booking::ids::{EntryId, EventId, HoldId, OrderId, OrganizationId, ShowtimeId};
 use booking::messages::contacts::ContactId;
 use booking::selling::inventory::PlaceState;
+use booking::selling::orders::OrderState;
 use booking::selling::waitlist::{Entry, EntryState, Preferences};
 use documents::showtime_view::ShowtimeView;
 use serde::{Deserialize, Serialize};
@@ -124,21 +125,28 @@ enum EntryStateJson {
     Waiting,
     /// Seats are being held, see `offer`.
     Offered,
+    /// The seats are in an order that has not been paid yet. If it ends in time, the entry is `offered` again.
+    Ordered,
     /// The person has booked the seats.
     Claimed,
     /// The person left, or declined an offer.
     Left,
-    /// An offer expired without being taken, or the waitlist has ended.
+    /// An offer expired without being paid for, its tickets were refunded, or the waitlist has ended.
     Over,
 }
 
 impl EntryStateJson {
-    const fn from_state(state: EntryState) -> Self {
-        match state {
+    fn new(state: &State, entry: &Entry) -> Self {
+        match entry.state {
             EntryState::Unconfirmed => Self::Unconfirmed,
             EntryState::Waiting => Self::Waiting,
             EntryState::Offered(_) => Self::Offered,
-            EntryState::Claimed(_) => Self::Claimed,
+            EntryState::Claimed(id) => match state.order(id) {
+                Some(order) if order.state == OrderState::Pending => Self::Ordered,
+                Some(_) if state.pending_exchange_order(id).is_some() => Self::Ordered,
+                Some(order) if order.has_paid_ticket_at(entry.showtime) => Self::Claimed,
+                Some(_) | None => Self::Over,
+            },
             EntryState::Left => Self::Left,
             EntryState::Expired => Self::Over,
         }
@@ -234,7 +242,7 @@ pub(crate) fn view(app: &App, state: &State, entry: &Entry, for_staff: bool) -> 
         token: None,
         showtime: entry.showtime,
         event: state.showtime(entry.showtime).map_or_else(EventId::default, |showtime| showtime.event),
-        state: EntryStateJson::from_state(entry.state),
+        state: EntryStateJson::new(state, entry),
         preferences: PreferencesJson::from_preferences(&entry.preferences),
         buyer: BuyerJson {
             if_name_differs: None,

@@ -194,7 +194,7 @@ pub(crate) async fn export(
     let mut table = format!("\u{feff}{COLUMNS}");
     for entry in state.entries_of(id, None) {
         let (buyer, preferences) = (&entry.buyer, &entry.preferences);
-        let state = serde_json::to_value(EntryStateJson::from_state(entry.state)).ok();
+        let state = serde_json::to_value(EntryStateJson::new(&state, entry)).ok();
         let mut line = format!("{},{},", entry.id, state.as_ref().and_then(|s| s.as_str()).unwrap_or_default());
         let _ = write!(
             line,

@@ -148,7 +148,7 @@ impl GooglePass {
         });
         let next_evening = season.map(|_| {
             let details = &showtime_view.showtime.details;
-            let date = formatter.format_time_in_zone(details.starts_at_ms, &details.zone);
+            let date = formatter.format_showtime(details);
             let body = format!("{} · {}", content.notice.unwrap_or(&date), content.venue);
             json!([{ "id": "evening", "header": showtime_view.title(), "body": body }])
         });

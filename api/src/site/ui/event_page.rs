@@ -32,7 +32,7 @@ fn redirect(path: &str, query: Option<&str>) -> Result<Response, Problem> {
 
 fn plain_page(app: &App, event: &Arc<Event>, headers: &HeaderMap) -> Response {
     let state = app.cluster.state();
-    let public_event = with_coming_showtimes(&state, event, app.now_ms());
+    let public_event = with_coming_showtimes(app, &state, event);
     let renderer = Renderer::new(app, headers);
     let html = format!(
         "<!doctype html><html lang=\"{}\"><meta charset=\"utf-8\"><meta name=\"viewport\" \

@@ -10,7 +10,7 @@ use std::fmt::Write as _;
 use axum::http::HeaderMap;
 use booking::State;
 use booking::catalogue::images::EventImage;
-use booking::catalogue::{Showtime, ShowtimeState, Venue};
+use booking::catalogue::{Showtime, Venue};
 use booking::finance::money::Money;
 use booking::identity::organizations::Organization;
 use documents::escape::markup;
@@ -22,9 +22,8 @@ use translations::{Programme as Texts, fill};
 use crate::app::App;
 use crate::catalogue::events::description;
 use crate::catalogue::images;
-use crate::catalogue::programme::tickets::{
-    TicketsLeft, TicketsStatus, advertising_rank, is_or_will_be_on_sale, sales_begin_ms,
-};
+use crate::catalogue::programme::sale::{Sale, SaleStatus};
+use crate::catalogue::programme::tickets::{TicketsLeft, TicketsStatus};
 use crate::catalogue::programme::{PublicEvent, PublicShowtime};
 use crate::catalogue::search::HitJson;
 use crate::http::read_request::languages;
@@ -125,7 +124,6 @@ fn venue_and_city(venue: &Venue) -> String {
 pub(super) struct Renderer {
     pub(super) texts: &'static Texts,
     formatter: Formatter,
-    now_ms: u64,
     /// Without the web UI, the only other page for buyers is the plain queue page.
     has_web_ui: bool,
 }
@@ -135,12 +133,7 @@ impl Renderer {
         let translated =
             |code: String| translations::find(&code).map(|all| all.programme).filter(|texts| texts.language == code);
         let texts = languages(headers).find_map(translated).unwrap_or(translations::ENGLISH.programme);
-        Self {
-            texts,
-            formatter: Formatter::for_language(Some(texts.language)),
-            now_ms: app.now_ms(),
-            has_web_ui: app.site.files.is_built(),
-        }
+        Self { texts, formatter: Formatter::for_language(Some(texts.language)), has_web_ui: app.site.files.is_built() }
     }
 
     pub(super) fn language(&self) -> &'static str {
@@ -174,13 +167,13 @@ impl Renderer {
     }
 
     fn date(&self, showtime: &Showtime) -> String {
-        self.formatter.format_time_in_zone(showtime.details.starts_at_ms, &showtime.details.zone)
+        self.formatter.format_showtime(&showtime.details)
     }
 
     /// The date without its year, which fits on one line of a phone.
     fn short_date(&self, showtime: &Showtime) -> String {
         let local = format_local(showtime.details.starts_at_ms, &showtime.details.zone);
-        self.date(showtime).replacen(&format!(" {}", local.get(..4).unwrap_or_default()), "", 1)
+        self.date(showtime).replace(&format!(" {}", local.get(..4).unwrap_or_default()), "")
     }
 
     /// The lowest price in a sentence with `{price}`, if there is such a price.
@@ -198,33 +191,35 @@ impl Renderer {
         }
     }
 
-    /// Why the showtime cannot be booked now; `None` if it can.
-    fn obstacle(&self, showing: &PublicShowtime) -> Option<String> {
-        let showtime = &showing.showtime;
-        let text = if showtime.details.state == ShowtimeState::Cancelled {
-            self.texts.cancelled
-        } else if showtime.details.state == ShowtimeState::Postponed {
-            self.texts.postponed
-        } else if !is_or_will_be_on_sale(showtime, self.now_ms) {
-            self.texts.sales_closed
-        } else if let Some(from_ms) = sales_begin_ms(showtime, self.now_ms) {
-            let when = self.formatter.format_time_in_zone(from_ms, &showtime.details.zone);
-            return Some(fill(self.texts.on_sale_from, &[("when", &when)]));
-        } else if showing.tickets.is_sold_out() {
-            self.texts.sold_out
-        } else {
-            return None;
+    /// Why a showtime cannot be booked online now; `None` if it can.
+    fn obstacle(&self, sale: &Sale, showtime: &Showtime) -> Option<String> {
+        let text = match sale.status {
+            SaleStatus::Open | SaleStatus::Few => return None,
+            SaleStatus::Presale | SaleStatus::NotYet => {
+                let when = self.formatter.format_time_in_zone(sale.opens_at?.0, &showtime.details.zone);
+                return Some(fill(self.texts.on_sale_from, &[("when", &when)]));
+            }
+            SaleStatus::BoxOffice => self.texts.box_office_only,
+            SaleStatus::MembersOnly => self.texts.members_only,
+            SaleStatus::CodeOnly => self.texts.code_only,
+            SaleStatus::Paused => self.texts.paused,
+            SaleStatus::SoldOut => self.texts.sold_out,
+            SaleStatus::Closed | SaleStatus::Over => self.texts.sales_closed,
+            SaleStatus::Postponed => self.texts.postponed,
+            SaleStatus::Cancelled => self.texts.cancelled,
         };
         Some(text.to_owned())
     }
 
     /// The link to the queue or to the seats; empty if there is nothing to book.
     fn booking_link(&self, showing: &PublicShowtime, class: &str, label: &str) -> String {
-        let id = showing.showtime.id;
-        if showing.has_queue && is_or_will_be_on_sale(&showing.showtime, self.now_ms) {
+        let (id, status) = (showing.showtime.id, showing.sale.status);
+        let has_seat_page =
+            matches!(status, SaleStatus::Open | SaleStatus::Few | SaleStatus::MembersOnly | SaleStatus::CodeOnly);
+        if showing.has_queue && status.has_sale() {
             let plain = if self.has_web_ui { "" } else { "/plain" };
             format!("<a class=\"{class}\" href=\"/q/{id}{plain}\">{}</a>", self.texts.join_queue)
-        } else if self.has_web_ui && self.obstacle(showing).is_none() {
+        } else if self.has_web_ui && has_seat_page {
             format!("<a class=\"{class}\" href=\"/s/{id}\">{label}</a>")
         } else {
             String::new()
@@ -233,11 +228,11 @@ impl Renderer {
 
     /// The box with the next date that has tickets, its price and the booking button.
     fn next_date(&self, coming: &[&PublicShowtime], has_slots: bool) -> String {
-        let rank = |showing: &PublicShowtime| advertising_rank(&showing.showtime, showing.tickets, self.now_ms);
+        let rank = |showing: &PublicShowtime| showing.sale.advertising_rank(showing.tickets);
         let Some((position, next)) = coming.iter().enumerate().min_by_key(|(_, showing)| rank(showing)) else {
             return String::new();
         };
-        let obstacle = self.obstacle(next);
+        let obstacle = self.obstacle(&next.sale, &next.showtime);
         let label = if coming.len() == 1 {
             self.texts.only_date
         } else if position > 0 && obstacle.is_none() {
@@ -266,7 +261,9 @@ impl Renderer {
         let details = &showing.showtime.details;
         let price = self.price(showing.tickets, self.texts.price_from);
         let shortage = self.shortage(showing.tickets).map(str::to_owned);
-        let facts = self.obstacle(showing).map_or_else(|| [price, shortage], |obstacle| [Some(obstacle), None]);
+        let obstacle = self.obstacle(&showing.sale, &showing.showtime);
+        let price = price.filter(|_| obstacle.is_none() || showing.sale.status == SaleStatus::BoxOffice);
+        let facts = [price, obstacle.or(shortage)];
         let reason = (!details.reason.is_empty()).then(|| markup(&details.reason));
         let facts: Vec<String> =
             [Some(venue_and_city(&showing.venue))].into_iter().chain(facts).chain([reason]).flatten().collect();
@@ -336,10 +333,11 @@ impl Renderer {
         let Some(next) = hit.next_showtime.as_ref().and_then(|next| state.showtime(next.id)) else {
             return String::new();
         };
+        let obstacle = hit.next_showtime.as_ref().and_then(|found| self.obstacle(&found.sale, next));
         let facts = [
             next_venue(state, hit).and_then(name_of),
-            hit.next_showtime.as_ref().and_then(|next| self.price(next.tickets, self.texts.price_from)),
-            hit.tickets.and_then(|tickets| self.shortage(tickets)).map(str::to_owned),
+            hit.tickets.and_then(|tickets| self.price(tickets, self.texts.price_from)),
+            obstacle.or_else(|| hit.tickets.and_then(|tickets| self.shortage(tickets)).map(str::to_owned)),
         ];
         let count = if hit.timed_entry.is_some() { self.texts.timed_entry } else { self.texts.date_count };
         let count = fill(count, &[("n", &hit.showtimes_total.to_string())]);
@@ -379,7 +377,8 @@ impl Renderer {
             page.html.push_str("<section class=\"paper lit\"><article class=\"wrap hero pictured\">");
             page.add_poster(state, image);
             page.set_title_size(&title(hit));
-            let is_sold_out = hit.tickets.is_none_or(TicketsLeft::is_sold_out);
+            let status = hit.next_showtime.as_ref().map(|next| next.sale.status);
+            let can_book = matches!(status, Some(SaleStatus::Open | SaleStatus::Few));
             let _ = write!(
                 page.html,
                 "<div class=\"hero-text\"><h2 class=\"show-title\">{}</h2><p class=\"say\">{}</p>{}\
@@ -388,7 +387,7 @@ impl Renderer {
                 markup(&hit.snippet_text(self.texts.language)),
                 self.hit_lines(state, hit, name_of),
                 hit.path,
-                if is_sold_out { self.texts.details } else { self.texts.book_tickets }
+                if can_book { self.texts.book_tickets } else { self.texts.details }
             );
         }
         let _ = write!(

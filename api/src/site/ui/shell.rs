@@ -363,7 +363,7 @@ async fn add_event_page(app: &App, id: EventId, headers: &HeaderMap, content: &m
     let Some(event) = add_event(app, id, "?html=true", renderer.language(), content).await else { return false };
     let venues: BTreeSet<_> = {
         let state = app.cluster.state();
-        let public_event = with_coming_showtimes(&state, &event, app.now_ms());
+        let public_event = with_coming_showtimes(app, &state, &event);
         content.head.push_str(&structured_data(&public_event, base_url(app)));
         content.set_body(&renderer.event(&state, &public_event), renderer.language());
         if let Some(poster) = event.details.images.first() {

@@ -11,6 +11,7 @@ pub(crate) mod programme;
 pub(crate) mod public;
 pub(crate) mod resources;
 pub(crate) mod runs;
+mod sale;
 pub(crate) mod search;
 pub(crate) mod showtime_changes;
 pub(crate) mod showtimes;

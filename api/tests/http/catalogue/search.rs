@@ -1,16 +1,19 @@
 //! Event search: visibility of results, read-your-writes consistency, parameter validation and pagination.
 
+use std::sync::Arc;
 use std::time::Duration;
 
+use raft::SystemClock;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
+use crate::finance::payments::mock_provider;
 use crate::support::{Fixture, Node, id, showtime};
 
 /// Starts a node and waits for its search index. The index is built in the background, and searches get 503 until it is
 /// ready.
 pub(crate) async fn node_with_search_index() -> Node {
-    let node = Node::start().await;
+    let node = Node::start_with_payments(Arc::new(SystemClock), Some(mock_provider())).await;
     let began = Instant::now();
     let path = "/api/v1/search/suggestions?q=none&consistency=linearizable";
     while node.buyer("GET", path, &Value::Null).await.status == 503 {

@@ -143,7 +143,7 @@ async fn the_token_in_the_return_url_shows_only_the_state_and_a_masked_address()
         shop.send_webhook(&order, "created").await.expect(200);
         shop.send_webhook(&order, "authorised").await.expect(200);
         let status = node.buyer("GET", &path, &Value::Null).await.expect(200);
-        assert_eq!(status, json!({"state": "pending", "email": "a•••@example.com"}));
+        assert_eq!(status, json!({"state": "pending", "status": "confirming", "email": "a•••@example.com"}));
         shop.send_webhook(&order, last_event).await.expect(200);
         assert_eq!(node.buyer("GET", &path, &Value::Null).await.expect(200)["state"], outcome);
 
@@ -405,4 +405,22 @@ async fn a_buyer_is_told_when_their_email_is_held_up() {
         shop.node.cluster.propose(None, booking::Request::from_node(sent)).await.unwrap();
     }
     assert!(!is_delayed(&behind).await);
+}
+
+#[tokio::test]
+async fn only_its_buyer_replaces_an_unpaid_order_with_other_seats() {
+    let shop = Shop::start(Arc::new(SystemClock)).await;
+    let (token, order) = shop.order(&json!(["1-1", "1-2"])).await;
+    let (other_token, _) = shop.order(&json!(["2-1"])).await;
+    shop.send_webhook(&order, "declined").await.expect(200);
+    let path = shop.fixture.holds_path();
+    let body = |places| json!({"places": places, "replaces_order": id(&order)});
+    shop.node.buyer("POST", &path, &body(["1-2", "1-3"])).await.expect(404);
+    shop.node.with_token(&other_token, "POST", &path, &body(["1-2", "1-3"])).await.expect(404);
+    shop.node.with_token(&token, "POST", &path, &body(["2-1", "2-2"])).await.expect(409);
+    let unpaid = shop.get_order(&order).await;
+    assert_eq!(json!([unpaid["status"], unpaid["next"]["actions"]]), json!(["declined", ["pay", "cancel", "rebook"]]));
+
+    shop.node.with_token(&token, "POST", &path, &body(["1-2", "1-3"])).await.expect(201);
+    assert_eq!(shop.get_order(&order).await["status"], "cancelled");
 }

@@ -54,7 +54,6 @@ async fn voucher_is_created_read_updated_and_deleted() {
     node.staff("PATCH", &path, &json!({"code": "OTHER"})).await.problem(422, "rule-violated");
     for (body, status, code) in [
         (json!({"code": "X"}), 422, "rule-violated"),
-        (json!({}), 422, "rule-violated"),
         (json!({"discount": {}}), 422, "rule-violated"),
         (json!({"discount": {"basis_points": 1, "amount": eur(1)}}), 422, "rule-violated"),
         (json!({"discount": {"amount": eur(0)}}), 422, "rule-violated"),

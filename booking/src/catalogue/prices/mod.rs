@@ -188,7 +188,8 @@ impl Prices {
         self.tier(tier)?.types.get(usize::from(ticket_type))
     }
 
-    /// The cost of an order for a single ticket of a type, including all fees and taxes, in minor units.
+    /// The cost of an order for a single ticket of a type, including all fees and taxes, in minor units. A ticket at
+    /// no price has none.
     pub fn single_ticket_cost(&self, tier: u16, ticket_type: u16, now_ms: u64) -> Option<i64> {
         self.ticket_cost(tier, ticket_type, now_ms, false)
     }
@@ -202,6 +203,9 @@ impl Prices {
 
     fn ticket_cost(&self, tier: u16, ticket_type: u16, now_ms: u64, is_additional: bool) -> Option<i64> {
         let price = self.ticket_type(tier, ticket_type)?.price_at(now_ms);
+        if price == 0 {
+            return Some(0);
+        }
         Some(self.ticket_total(tier, ticket_type, price) + self.order_surcharges(price, 1, is_additional).total())
     }
 

@@ -292,7 +292,8 @@ impl PricedPlaces {
     }
 
     fn is_without_order_fees(&self) -> bool {
-        self.has_shares() || self.member_terms().any(|(terms, _)| terms.waives_fees)
+        let has_no_prices = self.terms.as_ref().is_some_and(|all| all.iter().all(|one| one.has_no_price.is_some()));
+        has_no_prices || self.has_shares() || self.member_terms().any(|(terms, _)| terms.waives_fees)
     }
 
     pub fn stored_terms(&self, line: u16) -> Option<&Terms> {

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::calculation::{BASIS_POINTS_WHOLE, Discount, split_discount};
 use super::places::{Line, Unit};
-use super::{Per, Prices, TicketType};
+use super::{Per, Prices};
 use crate::ids::{HoldId, MembershipId, SchemeId, SeasonTicketId, VoucherId};
 use crate::{Added, limits, rules_version};
 
@@ -25,6 +25,8 @@ pub struct Terms {
     pub member: Option<MemberTerms>,
     /// Present if its ticket type is for companions, who pay no fees.
     pub has_companion_type: Added<(), 12>,
+    /// Present if its list price is nothing at a showtime with fees, which it then does not pay.
+    pub has_no_price: Added<(), 13>,
 }
 
 /// What a ticket can take from a membership's allowance. Append-only.
@@ -132,17 +134,12 @@ pub enum CapReason {
 }
 
 impl Terms {
-    /// The terms that a ticket has by its type alone.
-    pub(crate) fn of_type(ticket_type: &TicketType, rules: u32) -> Self {
-        let companion = ticket_type.companion.filter(|()| rules >= rules_version::BENEFIT_CONDITIONS);
-        Self { has_companion_type: Added(companion), ..Self::default() }
-    }
-
     pub(crate) fn has_fees(&self) -> bool {
         !self.is_free
             && !self.waives_fees
             && self.share.is_none()
             && self.has_companion_type.is_none()
+            && self.has_no_price.is_none()
             && !self.cap.is_some_and(|cap| cap.drops_fees)
             && !self.member.is_some_and(|member| member.waives_fees || member.used() == Some(Benefit::Companion))
     }
@@ -200,6 +197,19 @@ impl CodeTerms {
 }
 
 impl Unit {
+    /// With the terms that it has by its ticket type and its list price alone.
+    pub(crate) fn with_own_terms(self, prices: &Prices, rules: u32) -> Self {
+        let companion = prices.ticket_type(self.tier, self.ticket_type).and_then(|found| *found.companion);
+        let has_fees = || !prices.fees.is_empty() || prices.tier(self.tier).is_some_and(|tier| tier.fees != 0);
+        let has_no_price = self.price == 0 && rules >= rules_version::FREE_WITHOUT_FEES && has_fees();
+        let terms = Terms {
+            has_companion_type: Added(companion.filter(|()| rules >= rules_version::BENEFIT_CONDITIONS)),
+            has_no_price: Added(has_no_price.then_some(())),
+            ..Terms::default()
+        };
+        Self { terms, ..self }
+    }
+
     /// With the fees and taxes of one ticket, in minor units.
     pub(crate) fn total(&self, prices: &Prices) -> i64 {
         Line::of(self, prices).unit_total()

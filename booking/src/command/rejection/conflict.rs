@@ -322,4 +322,5 @@ reasons! {
     DateMismatch => "sales are closed, because cluster time is more than a day from the clock of every machine: an \
         operator has to correct the clocks, or confirm the date with `usher cluster time`",
     DataOfCopy => "this is the data of a copy, which cannot become the real box office: restore a backup of the real one",
+    OrderAlreadyPaid => "the order has been paid, so it cannot be replaced",
 }

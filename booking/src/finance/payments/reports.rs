@@ -20,7 +20,7 @@ use crate::selling::holds;
 use crate::selling::orders::draft::payment_time_ms;
 use crate::selling::orders::{Order, OrderState, OrderStep, add_step, change, ownership, tickets};
 use crate::selling::queues::allowances;
-use crate::selling::waitlist::inviting;
+use crate::selling::waitlist::{inviting, offers};
 use crate::state::{Context, State};
 use crate::{Added, limits, rules_version};
 use std::sync::Arc;
@@ -281,6 +281,9 @@ pub(crate) fn set_order_state(
     });
     if matches!(after, OrderState::Failed | OrderState::Cancelled) {
         allowances::order_ended(state, cx, order);
+    }
+    if places == PlacesAction::Release {
+        offers::order_ended(state, cx, order);
     }
     let Some(order) = state.order(id).filter(|_| after == OrderState::Paid).cloned() else { return };
     cx.changes.push(Change::OrderPaid(id));

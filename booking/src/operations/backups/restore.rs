@@ -121,6 +121,7 @@ impl Command {
                 | Self::HoldRight(_)
                 | Self::AnswerRight(_)
                 | Self::ChangeHold(_)
+                | Self::ReplaceOrder(_)
                 | Self::PlaceOrder(_)
                 | Self::ExchangeTickets(_)
                 | Self::SetResale(_)

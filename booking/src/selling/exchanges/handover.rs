@@ -151,6 +151,7 @@ impl<'a> Handover<'a> {
             share,
             member: member.or(own.member).filter(|_| share.is_none()),
             has_companion_type: own.has_companion_type,
+            has_no_price: own.has_no_price,
         })
     }
 

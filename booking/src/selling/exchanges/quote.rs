@@ -9,7 +9,6 @@ use super::pairing::PlaceIds;
 use super::pricing::{Priced, Pricing};
 use super::{Exchange, ExchangeTerms, LowerPrice, OldTickets};
 use crate::catalogue::prices::places::{PricedPlaces, Unit};
-use crate::catalogue::prices::terms::Terms;
 use crate::catalogue::prices::{companions, quotas};
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
@@ -98,8 +97,8 @@ fn retyped_unit(
 ) -> Option<Unit> {
     let (tier, price_tier) = showtime.tier_of(state.plan(showtime.details.plan)?.category_of(place)?)?;
     let (ticket_type, found) = price_tier.type_by_id(type_id).filter(|(_, found)| by_staff || !found.hidden)?;
-    let terms = Terms::of_type(found, state.meta().rules_version);
-    Some(Unit { terms, ..Unit::new(place, tier, ticket_type, found.price_at(now_ms)) })
+    let unit = Unit::new(place, tier, ticket_type, found.price_at(now_ms));
+    Some(unit.with_own_terms(&showtime.details.prices, state.meta().rules_version))
 }
 
 /// The parts for tickets that only change their type. Each has the serial number of the part that it comes from, so the

@@ -10,7 +10,7 @@ use crate::catalogue::blocks::Block;
 use crate::catalogue::plans::attribute;
 use crate::catalogue::prices::companions::Companions;
 use crate::catalogue::prices::places::{PerOrder, PricedPlaces, PricedPlacesBuilder, Unit};
-use crate::catalogue::prices::terms::{Terms, price};
+use crate::catalogue::prices::terms::price;
 use crate::catalogue::prices::{PriceTier, Prices, TicketType, quotas};
 use crate::command::rejection::{Rejection, Resource, Violation};
 use crate::command::{AreaQuantity, AreaTickets, BestAvailable, PlaceHold, Replaced};
@@ -104,42 +104,35 @@ pub(crate) fn price_as_hold(
     Ok(chooser.choose_within_quotas(state, showtime, wanted, None)?.places)
 }
 
-/// The places of a waitlist's offer with somebody's benefits as a member. `None` if they have none, or if a returned
-/// place would then be too cheap.
-fn price_for_member(
-    state: &State,
-    showtime: &Showtime,
-    places: &PricedPlaces,
-    who: Beneficiary,
-    now_ms: u64,
-) -> Option<PricedPlaces> {
-    let entitlements = Some(state.entitlements(showtime, who, &[], now_ms)).filter(|all| !all.is_empty())?;
-    let (rules, plan, prices) = (state.meta().rules_version, state.plan(places.plan)?, &*showtime.details.prices);
-    let mut units: Vec<Unit> = places.units().collect();
-    Granting { rules, showtime, plan, prices, entitlements: &entitlements, is_open: &|_| true }
-        .apply(&mut units)
-        .ok()?;
-    price(&mut units.iter_mut().map(|unit| (unit, prices)).collect::<Vec<_>>());
-    let mut own = PricedPlaces::from_units(&units, places.prices, prices, places.currency, places.plan);
-    own.set_per_order(prices, PerOrder::default());
-    resale::check_prices(state, [(showtime.id, &own)]).is_ok().then_some(own)
-}
-
-/// Who an offer to an address is for, and its places at that person's price.
+/// Who an offer to an address is for, and its places at that person's price. `listed` has their list prices.
 pub(super) fn offer_to(
     state: &State,
     showtime: &Showtime,
     email: &str,
-    places: PricedPlaces,
+    listed: &PricedPlaces,
     now_ms: u64,
 ) -> (Beneficiary, PricedPlaces) {
+    let rules = state.meta().rules_version;
+    let prices = state.prices_of(showtime.id, listed.prices).unwrap_or_else(|| showtime.details.prices.clone());
+    let prices = &*prices;
+    let units: Vec<Unit> = listed.units().map(|unit| unit.with_own_terms(prices, rules)).collect();
+    let to_places =
+        |units: &[Unit]| PricedPlaces::from_units(units, listed.prices, prices, listed.currency, listed.plan);
+    // A member gets the ordinary price if a returned place would otherwise be too cheap.
+    let for_member = |who: Beneficiary| {
+        let entitlements = Some(state.entitlements(showtime, who, &[], now_ms)).filter(|all| !all.is_empty())?;
+        let (plan, mut units) = (state.plan(listed.plan)?, units.clone());
+        Granting { rules, showtime, plan, prices, entitlements: &entitlements, is_open: &|_| true }
+            .apply(&mut units)
+            .ok()?;
+        price(&mut units.iter_mut().map(|unit| (unit, prices)).collect::<Vec<_>>());
+        let own = to_places(&units);
+        resale::check_prices(state, [(showtime.id, &own)]).is_ok().then_some((who, own))
+    };
     let people = state.customers_by_email(showtime.organization, email);
-    let members = people.filter(|_| state.follows(rules_version::MEMBER_OFFERS)).filter_map(|customer| {
-        let who = Beneficiary { customer: Some(customer.id), joining: None };
-        Some((who, price_for_member(state, showtime, &places, who, now_ms)?))
-    });
-    let best = members.min_by_key(|(_, own)| own.total());
-    best.unwrap_or_else(|| (Beneficiary::default(), places))
+    let people = people.filter(|_| state.follows(rules_version::MEMBER_OFFERS));
+    let members = people.filter_map(|customer| for_member(Beneficiary { customer: Some(customer.id), joining: None }));
+    members.min_by_key(|(_, own)| own.total()).unwrap_or_else(|| (Beneficiary::default(), to_places(&units)))
 }
 
 /// Chooses places in a scratch inventory, for a showtime that is not stored.
@@ -345,7 +338,10 @@ impl Chooser<'_> {
     fn units(&self, c: &PlaceHold, seats: &[u32], emit: &mut dyn FnMut(Unit)) -> Result<(), Rejection> {
         let mut remaining: Vec<Unit> = self.previous.map_or_else(Vec::new, |held| held.places.units().collect());
         let prices = &self.showtime.details.prices;
-        let mut emit = |unit| emit(self.previous.map_or(unit, |held| held.keep_price(&mut remaining, unit, prices)));
+        let mut emit = |unit: Unit| {
+            let unit = self.previous.map_or(unit, |held| held.keep_price(&mut remaining, unit, prices));
+            emit(unit.with_own_terms(prices, self.rules));
+        };
         // `seats` lists the explicitly chosen seats first, then those from the best-available search.
         let types_for = |companions: bool| {
             let all = c.best.iter().flat_map(|b| &b.types);
@@ -406,8 +402,7 @@ impl Chooser<'_> {
             price_tier.default_type().or_else(any).ok_or_else(not_sold)?
         };
         let price = definition.price_at(self.now_ms);
-        let terms = Terms::of_type(definition, self.rules);
-        Ok(Unit { covered: needs_code(definition), terms, ..Unit::new(place, tier, ticket_type, price) })
+        Ok(Unit { covered: needs_code(definition), ..Unit::new(place, tier, ticket_type, price) })
     }
 
     fn unlocks(&self, tier: &PriceTier, definition: &TicketType) -> bool {

@@ -1,6 +1,6 @@
 //! Holds: places kept for a buyer until a deadline. This file places and releases them. `choice` validates and prices
 //! the requested places, `change` replaces those of an active hold, `extending` gives it more time, `expiry` ends those
-//! that are due, and `on_sale` says who may hold any.
+//! that are due, `replacing` puts one in the place of an unpaid order, and `on_sale` says who may hold any.
 
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ use crate::selling::orders::lines::{self, OrderLine};
 use crate::selling::packages::PackageHold;
 use crate::selling::promo_codes::redemption::Redemption;
 use crate::selling::queues::{QueuePosition, allowances};
-use crate::selling::waitlist::joining;
+use crate::selling::waitlist::{joining, offers};
 use crate::selling::{presales, reservations};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
@@ -40,6 +40,7 @@ mod choice;
 mod expiry;
 mod extending;
 mod on_sale;
+pub(crate) mod replacing;
 
 pub(crate) use choice::{choose_places, price_as_hold};
 pub(crate) use expiry::{expire_due, expire_earliest, next_due, purge_ended};
@@ -387,7 +388,7 @@ pub(crate) fn offer(
     cx: &mut Context,
     (id, email): (HoldId, &str),
     showtime: &Showtime,
-    places: PricedPlaces,
+    places: &PricedPlaces,
     expires_at_ms: u64,
 ) -> Arc<Hold> {
     let (who, places) = choice::offer_to(state, showtime, email, places, cx.now_ms);
@@ -575,5 +576,5 @@ fn end_date(state: &mut State, cx: &mut Context, id: HoldId, outcome: HoldState)
     });
     reservations::hold_ended(state, cx, id);
     allowances::hold_ended(state, cx, id, outcome);
-    joining::offer_ended(state, cx, id, outcome);
+    offers::hold_ended(state, cx, id, outcome);
 }

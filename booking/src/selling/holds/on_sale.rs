@@ -15,6 +15,13 @@ pub(crate) fn check_on_sale(state: &State, showtime: &Showtime, now_ms: u64) -> 
     check_on_sale_with(state, showtime, now_ms, Overrides::default())
 }
 
+impl State {
+    /// Whether the general sale is open, be there places or not.
+    pub fn is_on_sale(&self, showtime: &Showtime, now_ms: u64) -> bool {
+        check_on_sale(self, showtime, now_ms).is_ok()
+    }
+}
+
 pub(super) fn check_on_sale_with(
     state: &State,
     showtime: &Showtime,

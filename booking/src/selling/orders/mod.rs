@@ -7,6 +7,7 @@
 //! - `placing`, `quote`, `draft`: creating an order from holds, pricing it, and setting up its payment
 //! - `lines`, `new_lines`: extras, donations and gift vouchers, and pricing those of a new order
 //! - `ownership`: holding, selling, releasing and retaking an order's places
+//! - `status`: where an order stands for its buyer
 //! - `terms`: reading the terms of places and tickets, and pricing them again
 //! - `waiver`: free places and waived fees
 //! - `tickets`: issuing tickets
@@ -61,6 +62,7 @@ pub(crate) mod placing;
 mod quote;
 pub(crate) mod reissuing;
 pub(crate) mod reseating;
+mod status;
 pub mod takings;
 pub(crate) mod terms;
 pub mod tickets;
@@ -73,6 +75,7 @@ pub(crate) use index::Orders;
 pub use index::{DeadlineCursor, OrderChunk, order_ids_around, order_ids_minted};
 pub(crate) use mutations::{add_step, backfill_customer, change, insert, remove, set_archived};
 pub use quote::Quote;
+pub use status::OrderStatus;
 pub use tickets::{Ticket, TicketPlace, TicketState};
 pub use waiver::Waiver;
 

@@ -19,6 +19,7 @@ use crate::selling::orders::Order;
 use crate::selling::orders::OrderPart;
 use crate::selling::packages::renewal::recovering;
 use crate::selling::promo_codes::redemption;
+use crate::selling::waitlist::offers;
 use crate::state::{Context, State};
 
 /// Frees the places, or puts them back into the block that they came from.
@@ -90,6 +91,10 @@ pub(crate) fn can_retake_places(state: &State, order: &Order) -> bool {
         };
         let (own_seats, own_areas) = recovering::kept_for(state, order, showtime.id);
         let is_renewal = !own_seats.is_empty() || !own_areas.is_empty();
+        let offered = offers::standing(state, part).map(|hold| &*hold.places);
+        let (own_seats, own_areas) = offered.map_or((own_seats, own_areas), |places| {
+            (places.seats.iter().map(|priced| priced.seat).collect(), places.area_quantities().into())
+        });
         let inventory = inventory.with_free(&own_seats, &own_areas);
         let takes_place = matches!(showtime.details.state, ShowtimeState::OnSale | ShowtimeState::Closed)
             || (is_renewal && showtime.details.state == ShowtimeState::Postponed);
@@ -98,7 +103,7 @@ pub(crate) fn can_retake_places(state: &State, order: &Order) -> bool {
             return false;
         }
         let together = order.parts.iter().filter(|other| other.showtime == part.showtime).map(|other| &*other.places);
-        if quotas::check(state, showtime, &together.clone().collect::<Vec<_>>(), None).is_err() {
+        if quotas::check(state, showtime, &together.clone().collect::<Vec<_>>(), offered).is_err() {
             return false;
         }
         let own: u32 = together.map(PricedPlaces::count).sum();
@@ -132,6 +137,7 @@ pub(crate) fn all_showtimes_cancelled(state: &State, order: &Order) -> bool {
 /// Holds the places again, without a deadline. Returns the new serial numbers of the parts.
 pub(crate) fn retake_places(state: &mut State, cx: &mut Context, order: &Order) -> Vec<u64> {
     recovering::release_for(state, cx, order);
+    offers::hand_back(state, cx, order);
     let mut serials = Vec::with_capacity(order.parts.len());
     for part in &order.parts {
         let serial = state.next_serial();

@@ -351,7 +351,7 @@ impl AllocationPass {
         let ends_at_ms = self.offer_ends_ms(cx.now_ms);
         let id = HoldId(derive_id(cx.now_ms, cx.at, cx.offers_created));
         cx.offers_created += 1;
-        let hold = holds::offer(state, cx, (id, &entry.buyer.email), &self.showtime, places, ends_at_ms);
+        let hold = holds::offer(state, cx, (id, &entry.buyer.email), &self.showtime, &places, ends_at_ms);
         // Area places that the waitlist owns are already held, so only the rest have to be taken.
         let free = area.map(|wanted| AreaQuantity {
             quantity: wanted.quantity - take_area_places(&mut self.held.areas, wanted),

@@ -43,9 +43,9 @@ pub(crate) struct EntryIndex {
     waiting: ChunkMap<(ShowtimeId, u64), EntryId>,
     /// The number of waiting entries.
     counts: ChunkMap<ShowtimeId, u32>,
-    /// Open entries by [`text::address_key`].
-    by_address: ChunkMap<(ShowtimeId, u128), EntryId>,
-    /// Entries with an offer, by the offer's hold.
+    /// Open entries by [`text::address_key`]. An address has two if it joined again before its offer stood again.
+    by_address: ChunkMap<(ShowtimeId, u128, EntryId), ()>,
+    /// Entries with an offer, or with an order from one, by the offer's hold.
     by_hold: ChunkMap<HoldId, EntryId>,
     due: ChunkMap<(u64, EntryId), ()>,
 }
@@ -66,8 +66,11 @@ impl Index<Entry> for EntryIndex {
         if let EntryState::Offered(hold) = entry.state {
             self.by_hold.set(hold, entry.id, present);
         }
+        if let Some(offer) = *entry.claimed_offer {
+            self.by_hold.set(offer.hold, entry.id, present);
+        }
         if let Some(key) = text::address_key(&entry.buyer.email).filter(|_| entry.state.is_open()) {
-            self.by_address.set((entry.showtime, key), entry.id, present);
+            self.by_address.set((entry.showtime, key, entry.id), (), present);
         }
         if let Some(due_ms) = entry.due_ms() {
             self.due.set((due_ms, entry.id), (), present);
@@ -142,7 +145,9 @@ impl Waitlists {
 
     /// The open entry with this e-mail address on a showtime's waitlist.
     pub(crate) fn of_address(&self, showtime: ShowtimeId, email: &str) -> Option<&Arc<Entry>> {
-        let id = self.entries.index().by_address.get(&(showtime, text::address_key(email)?))?;
+        let key = text::address_key(email)?;
+        let ids = (showtime, key, EntryId(0))..=(showtime, key, EntryId(u128::MAX));
+        let ((.., id), ()) = self.entries.index().by_address.range(ids).next()?;
         self.entries.get(id).filter(|entry| text::is_same_address(&entry.buyer.email, email))
     }
 

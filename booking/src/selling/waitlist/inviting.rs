@@ -179,7 +179,7 @@ impl<'a> InvitationPass<'a> {
         let Some(allocation::MatchedPlaces { seats, area, places }) = found else { return false };
         let new_id = derive_id(cx.now_ms, cx.at, cx.offers_created);
         cx.offers_created += 1;
-        let hold = holds::offer(state, cx, (HoldId(new_id), &entry.buyer.email), &self.to, places, self.until_ms);
+        let hold = holds::offer(state, cx, (HoldId(new_id), &entry.buyer.email), &self.to, &places, self.until_ms);
         let places = PlaceSet { seats: seats.iter().copied(), areas: area.into_iter() };
         state.move_places(
             cx,
@@ -199,6 +199,7 @@ impl<'a> InvitationPass<'a> {
             rank: 0,
             set_aside_until_ms: 0,
             link_generation: crate::Added(None),
+            claimed_offer: crate::Added(None),
             remind_at_ms: Some(self.until_ms - (self.until_ms - cx.now_ms) / 4),
             joined_at_ms: cx.now_ms,
             since_ms: cx.now_ms,

@@ -8,7 +8,7 @@ use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{ChangeEntry, JoinWaitlist, LeaveWaitlist, SetWaitlist, text};
 use crate::identity::accounts::check_email;
-use crate::ids::{EntryId, HoldId, OrganizationId, ShowtimeId};
+use crate::ids::{EntryId, OrganizationId, ShowtimeId};
 use crate::messages::contacts::{ContactId, updates};
 use crate::messages::{self, MessageKind};
 use crate::selling::holds::{self, HoldState};
@@ -55,6 +55,7 @@ pub(crate) fn set_state(state: &mut State, cx: &mut Context, id: EntryId, new_st
         entry.state = new_state;
         entry.since_ms = now_ms;
         entry.remind_at_ms = None;
+        *entry.claimed_offer = None;
     });
 }
 
@@ -101,6 +102,7 @@ pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinWaitlist) -> Res
         joined_at_ms: cx.now_ms,
         since_ms: cx.now_ms,
         link_generation: crate::Added(None),
+        claimed_offer: crate::Added(None),
     };
     state.waitlists.entries.insert(&mut cx.journal, c.id, Arc::new(entry));
     cx.changes.push(Change::EntryChanged(c.id));
@@ -276,21 +278,6 @@ pub(crate) fn leave(state: &mut State, cx: &mut Context, c: &LeaveWaitlist) -> R
         EntryState::Claimed(_) | EntryState::Left | EntryState::Expired => {}
     }
     reply(state, c.id)
-}
-
-/// Updates the entry whose offer is this hold, after the hold has ended.
-pub(crate) fn offer_ended(state: &mut State, cx: &mut Context, hold: HoldId, hold_state: HoldState) {
-    let Some(entry) = state.waitlists.of_hold(hold).cloned() else { return };
-    let new_state = match hold_state {
-        HoldState::Active => return,
-        HoldState::Confirmed(order) => EntryState::Claimed(order),
-        HoldState::Released => EntryState::Left,
-        HoldState::Expired => EntryState::Expired,
-    };
-    set_state(state, cx, entry.id, new_state);
-    if hold_state == HoldState::Expired {
-        messages::enqueue(state, cx, &entry.buyer.email, MessageKind::Waitlist(entry.id, WaitlistMessageKind::Lapsed));
-    }
 }
 
 /// Changes the settings of a waitlist, creating it if necessary. `by_lot` cannot be changed while people are waiting.

@@ -4,6 +4,7 @@
 //! - `entries`: the tables and their indexes
 //! - `joining`: joining, confirming, changing and leaving, and the staff settings
 //! - `allocation`: offering returned seats
+//! - `offers`: what becomes of an offer when its hold ends, or its order
 //! - `delaying`: extending offers whose e-mail is delayed by quiet hours
 //! - `extra_dates`, `inviting`: inviting a whole waitlist to an extra date
 //!
@@ -27,6 +28,7 @@ pub(crate) mod entries;
 pub mod extra_dates;
 pub(crate) mod inviting;
 pub(crate) mod joining;
+pub(crate) mod offers;
 
 pub(crate) use entries::Waitlists;
 
@@ -58,7 +60,7 @@ pub enum EntryState {
     Waiting,
     /// Seats are held for the person.
     Offered(HoldId),
-    /// The person ordered the offered seats.
+    /// The person ordered the offered seats. The order may not have been paid yet.
     Claimed(OrderId),
     /// The person left the waitlist, or declined an offer.
     Left,
@@ -109,6 +111,15 @@ pub struct Entry {
     pub since_ms: u64,
     /// How often the link in its e-mails has been replaced.
     pub link_generation: crate::Added<u16, 12>,
+    /// Present while the entry is claimed.
+    pub claimed_offer: crate::Added<ClaimedOffer, 13>,
+}
+
+/// What an offer needs in order to stand again if its order is not paid.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct ClaimedOffer {
+    pub hold: HoldId,
+    pub ends_at_ms: u64,
 }
 
 impl Entry {

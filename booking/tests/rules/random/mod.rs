@@ -33,6 +33,7 @@ mod paying;
 mod seed;
 mod showtimes;
 mod tally;
+mod unpaid_orders;
 mod waitlist;
 
 use observer::Observer;

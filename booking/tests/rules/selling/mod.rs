@@ -17,5 +17,6 @@ mod packages;
 mod queues;
 mod renewal;
 mod reservations;
+mod unpaid_orders;
 pub(crate) mod waitlist;
 mod wallets;

@@ -1,6 +1,6 @@
 <!-- What was refused to staff: in words, with all that the server says of it. -->
 <script lang="ts">
-  import { type Problem, titleOf, toldInParts, toldStaff } from '$lib/api/problem';
+  import { plainDetail, type Problem, titleOf, toldInParts, toldStaff } from '$lib/api/problem';
   import { language, say } from '$lib/i18n/words.svelte';
   import { tell } from 'texts:admin';
   import Exact from '$lib/components/Exact.svelte';
@@ -17,12 +17,17 @@
   const fieldName = (pointer = '') => pointer.replace(/[#/_]+/g, ' ').replace(/\b\d+\b/g, (index) => String(Number(index) + 1)).trim();
 </script>
 
+{#snippet errors()}{#each problem.errors ?? [] as error (error.pointer)}<p>{[fieldName(error.pointer), error.detail].filter(Boolean).join(': ')}</p>{/each}{/snippet}
+
 <div class="note bad" role="alert" data-refused={problem.code}>
   <h2>{title}</h2>
   {#if detail && detail !== title}<p>{detail}</p>{/if}
-  {#if namesField}<p class="small" lang="en">{problem.detail}</p>{/if}
+  {#if namesField && plainDetail(problem)}<p class="small">{problem.detail}</p>{/if}
   {#if problem.seats?.length}<p><Exact text={problem.seats.map((seat) => seat.label).join(' · ')} /></p>{/if}
-  {#each problem.errors ?? [] as error (error.pointer)}<p>{[fieldName(error.pointer), error.detail].filter(Boolean).join(': ')}</p>{/each}
+  {#if plainDetail(problem)}{@render errors()}
+  {:else if problem.detail && problem.status && (namesField || (!problem.reason && !isTitleEnough) || problem.errors?.length)}
+    <details class="small"><summary>{tell('refused.details')}</summary><div lang="en">{#if problem.errors?.length}{@render errors()}{:else}<p>{problem.detail}</p>{/if}</div></details>
+  {/if}
   {#if retry}<button class="button small" type="button" onclick={retry}>{say('retry')}</button>{/if}
   {#if problem.request_id && problem.status >= 500}<p class="small dim">{say('request', { id: problem.request_id })}</p>{/if}
 </div>

@@ -6,7 +6,7 @@ import { cluster } from '$lib/api/clock';
 import { jsonResponse } from '$lib/api/fetch-fallbacks';
 import { device } from '$lib/api/storage';
 import { keepPage, shelf } from './keep-offline';
-import { namesUntil, type Slot } from './times';
+import { endOf, namesUntil, type Slot } from './times';
 import type { Shown } from './shown';
 
 const NAME = '/kept/door/';
@@ -60,7 +60,7 @@ export async function keepDoorPage(files: string[]): Promise<boolean> {
   try {
     await keepPage(cache, '/kept/door', files);
     for (const [request, { shown }] of await doors(cache)) {
-      if (Date.parse(shown.showtime.starts_at) < Date.now() - OVER_MS) await forget(cache, request);
+      if (endOf(shown.showtime, 0) < Date.now() - OVER_MS) await forget(cache, request);
     }
     return (await cache.match('/kept/door')) !== undefined;
   } catch {

@@ -6,6 +6,7 @@
   import { AISLE, COMPANION, FREE, HELD, type House, type Money, NO_TIER, RESTRICTED, type Row, type Shows, SOLD, WHEELCHAIR } from './house';
   import './seat-list.css';
   import SeatMark from './SeatFeatureIcon.svelte';
+  import { suggested } from './tiers';
   import { tell } from 'texts:seat-list';
 
   /** With `isPlanOnly`, nothing is said of what is available. With `follows`, the page scrolls to chosen seats. */
@@ -64,7 +65,7 @@
         found.add(tier);
       }
     }
-    return { free, from: [...found].flatMap((tier) => all.tiers[tier]?.types[0]?.total ?? []).sort((a, b) => a.amount - b.amount)[0] };
+    return { free, from: [...found].flatMap((tier) => suggested(all.tiers[tier])?.total ?? []).sort((a, b) => a.amount - b.amount)[0] };
   }
   const parts = $derived(numbered.flatMap((s) => partsOf(s).map((rows, part, { length }) => ({ section: s.index, part, rows, name: length > 1 ? `${s.name} ${rows[0]?.label}–${rows.at(-1)?.label}` : s.name }))));
   function free({ rows, name }: { rows: Row[]; name: string }): string {
@@ -114,7 +115,7 @@
   /** What may change of a seat, as one number: a cell is made anew only when its own is another. */
   const now = (i: number): number => {
     void version;
-    const price = house.tiers[house.tier[i] as number]?.types[0]?.total.amount ?? 0;
+    const price = suggested(house.tiers[house.tier[i] as number])?.total.amount ?? 0;
     const free = house.isFree(i) ? CAN + (matchesFilter(i) ? 0 : FADED) : 0;
     return price * 32 + (house.states[i] as number) * 4 + free + (mine.has(i) ? MINE : 0);
   };
@@ -127,7 +128,7 @@
   };
   const name = (i: number, now: number): string => {
     const attributes = house.attributes[i] as number;
-    const type = house.tiers[house.tier[i] as number]?.types[0];
+    const type = suggested(house.tiers[house.tier[i] as number]);
     const state = now & MINE ? 'seat.mine' : (['seat.free', 'seat.held', 'seat.sold', 'seat.blocked'] as const)[(now >> 2) & 3];
     const notes = [...MARKS, [AISLE, 'seat.aisle']] as const;
     return [say('seat.name', { row: house.rowOf[i] ?? '', seat: house.numbers[i] ?? '' }), type && money(type.total), type?.usual && `${say('price.usual')} ${money(type.usual.total)}`, isPlanOnly ? '' : say(state ?? 'seat.blocked'), ...notes.filter(([bit]) => attributes & bit).map(([, key]) => say(key))].filter(Boolean).join(', ');

@@ -1,6 +1,7 @@
 //! "Who's coming?": the ticket types of a performance across its price tiers, and which chosen place gets which type.
 import { areaLine, type Line, seatLine } from './cart';
 import { COMPANION, type House, type Money, type TicketType, type Tier, WHEELCHAIR } from './house';
+import { suggested } from './tiers';
 
 /** One stepper. The name is empty if the performance has no choice of types. */
 export type PartyType = {
@@ -56,6 +57,13 @@ export const withinQuotas = (types: PartyType[], names: string[]): string[] =>
     const left = types.find((type) => type.name === name)?.left ?? Infinity;
     return names.slice(0, at).filter((one) => one === name).length < left ? name : '';
   });
+
+/** Gives those who have named no type one that everybody can have for less, such as an early bird, while it lasts. */
+export function withSuggested(tiers: Tier[], names: string[]): string[] {
+  const offer = tiers.map(suggested).find((type) => type?.left);
+  let left = (offer?.left ?? 0) - names.filter((name) => name === offer?.name).length;
+  return names.map((name) => (offer && !name && left-- > 0 ? offer.name : name));
+}
 
 /** The type name of each person, in the order of the steppers. */
 export const peopleOf = (types: PartyType[], party: Party): string[] =>

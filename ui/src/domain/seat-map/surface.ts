@@ -4,6 +4,7 @@ import { say } from '$lib/i18n/words.svelte';
 import type { Camera } from './camera';
 import type { Palette } from './canvas';
 import type { Area, House, Section } from './house';
+import { suggested } from './tiers';
 
 /** How much of its colour a seat keeps when it is filtered out. A grey plan would look sold out. */
 const FADED = 0.26;
@@ -29,7 +30,7 @@ export function paletteOf(box: HTMLElement): Palette {
 export function sectionLabel(house: House, section: number): string[] {
   const of = house.sections[section];
   const free = house.freeInSection[section] ?? 0;
-  const [from] = (of?.tiers ?? []).flatMap((t) => house.tiers[t]?.types[0]?.total ?? []).sort((a, b) => a.amount - b.amount);
+  const [from] = (of?.tiers ?? []).flatMap((t) => suggested(house.tiers[t])?.total ?? []).sort((a, b) => a.amount - b.amount);
   // What is only not of the prices that are shown is not sold out.
   if (!house.known || (!free && of?.seats.some((i) => house.isFree(i)))) return [of?.short ?? ''];
   return [of?.short ?? '', !free ? say('state.soldout') : from ? say('price.from', { price: money(from, true) }) : say('state.free')];
@@ -38,7 +39,7 @@ export function sectionLabel(house: House, section: number): string[] {
 export function areaLabel(house: House, area: number): string[] {
   const of = house.areas.find((a) => a.index === area);
   const free = house.areaFree[area] ?? 0;
-  const from = of && house.tiers[of.tier]?.types[0]?.total;
+  const from = of && suggested(house.tiers[of.tier])?.total;
   if (!house.known) return [of?.name ?? ''];
   return [of?.name ?? '', !free ? say('state.soldout') : from ? money(from, true) : say('state.free')];
 }

@@ -48,7 +48,9 @@ export function total(
 
   const covered = units.slice(0, covers).map(({ price }) => price);
   const off = discount ? amountsOff(covered, discount) : [];
-  const lowered = units.map((unit, n) => ({ ...unit, price: unit.price - (off[n] ?? 0) }));
+  // A ticket at no price has no fees, nor has an order of only such.
+  const lowered = units.flatMap((unit, n) => (unit.price ? { ...unit, price: unit.price - (off[n] ?? 0) } : []));
+  if (!lowered.length) return 0;
   const tickets = lowered.map(
     (unit) => taxed(unit.price, 'tickets') + taxed(unit.fees + feesPer('ticket', unit.price), 'fees'),
   );

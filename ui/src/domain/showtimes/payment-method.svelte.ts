@@ -1,5 +1,5 @@
 //! How an organization's buyers pay online. Until the organization's own answer is there, the cluster's provider counts.
-import { client, given, meta, paymentMethod, type Schemas } from '$lib/api/client';
+import { client, given, paymentMethod, type Schemas } from '$lib/api/client';
 
 export class PaymentMethod {
   name: string | undefined = $state(paymentMethod);
@@ -10,7 +10,6 @@ export class PaymentMethod {
   isMissing = $state(false);
   /** Where bank transfers are the only way to pay, how many days before a date they end. Otherwise 0. */
   cutOffDays = $state(0);
-  isClosed = $state(meta('closed').length > 0);
 
   /** A failure leaves things as they were: the server checks the method of every order anyway. */
   async load(organization: string): Promise<void> {
@@ -20,7 +19,7 @@ export class PaymentMethod {
 
   learn(found: Schemas['PaymentMethod']): void {
     [this.name, this.test, this.takesTransfers] = [found.method ?? undefined, found.test, found.transfer];
-    [this.isMissing, this.isClosed] = [!found.method && !found.transfer, found.sales_closed];
+    this.isMissing = !found.method && !found.transfer;
     this.cutOffDays = found.method ? 0 : (found.transfer_days ?? 0);
   }
 }

@@ -54,7 +54,8 @@ test('a day from the address is opened, and the earlier ones can still be reache
 });
 
 test('a sold-out day is passed over, and a closed one has no times', async () => {
-  for (const slot of node.slots.slice(0, 96)) slot.tickets = { status: 'sold_out' };
+  for (const slot of node.slots.slice(0, 96))
+    Object.assign(slot, { tickets: { status: 'sold_out' }, sale: { status: 'sold_out', later: [] } });
   const picker = await open();
   expect(picker.state.day).toBe('2099-03-02');
   await picker.choose('2099-03-03');

@@ -7,7 +7,8 @@ import { ahead } from '$lib/i18n/format';
 import { t } from 'texts:base';
 import { grouped } from '$lib/components/group-by';
 import { isAtNight } from './evenings';
-import { buyable, isSoldOut, opensIn, stateOf, zone } from './sale';
+import { zone } from './sale';
+import { isOpen, saleTag, wayTo } from './sale-status';
 
 export type Slot = Schemas['Showtime'] & { places?: { free: number } };
 /** All slots of the first days from `from` on, and the next day that has any. An empty `from` means now. */
@@ -25,11 +26,11 @@ export const timeOf = (slot: Slot): string => slot.local_starts_at.slice(11, 16)
 /** The day in an address, if it is one. */
 export const asDay = (text: string | null | undefined): string | undefined =>
   text?.match(/^[1-8]\d{3}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/)?.[0];
-export const sells = (slot: Slot, now: number): boolean => buyable(slot, now) && !isSoldOut(slot);
+export const sells = (slot: Slot, now: number): boolean => wayTo(slot, now) === 'seats';
 export const hasRoom = (slot: Slot, people: number, now: number): boolean =>
   sells(slot, now) && (slot.places?.free ?? Infinity) >= people;
 export const leftIn = (slot: Slot, now: number): string =>
-  sells(slot, now) && slot.places?.free ? t('state.left', { n: slot.places.free }) : stateOf(slot, now).word;
+  isOpen(slot, now) && slot.places?.free ? t('state.left', { n: slot.places.free }) : saleTag(slot, now).word;
 
 /** When a day begins at the event's venue. Until a slot has told its time zone, the earliest that it can be. */
 function startOf(event: string, day: string): number {
@@ -38,7 +39,7 @@ function startOf(event: string, day: string): number {
   return midnight - (known ? ahead(midnight - ahead(midnight, known), known) : AHEAD_MS);
 }
 
-/** Reads the slots from `day` on, or from now, until `isEnough` or the list ends. Past slots are never asked for. */
+/** Reads the slots from `day` on, or from now, until `isEnough` or the list ends. Those that have begun count while they sell. */
 async function read(
   event: string,
   day: string,
@@ -49,12 +50,13 @@ async function read(
   const start = Math.max(cluster.now(), startOf(event, day), after);
   // A whole minute gives visitors the same address, so the answer can be reused.
   const from = new Date(start - (start % 60_000)).toISOString();
-  const isWanted = (slot: Slot) => slot.state !== 'draft' && dayOf(slot) >= day && Date.parse(slot.starts_at) >= start;
+  const isDue = (slot: Slot) => Date.parse(slot.starts_at) >= start || (!after && sells(slot, cluster.now()));
+  const isWanted = (slot: Slot) => slot.state !== 'draft' && dayOf(slot) >= day && isDue(slot);
   const found: Slot[] = [];
   let cursor: string | undefined;
   do {
     // If one slot was not the right one, many more may not be.
-    const query = { event, from, limit: cursor ? PAGE : limit, cursor };
+    const query = { event, from, running: true, limit: cursor ? PAGE : limit, cursor };
     const page = await given(client.GET('/api/v1/showtimes', { params: { query } }));
     if (page.items[0]) visit.set(`usher.zone.${event}`, zone(page.items[0]));
     found.push(...page.items.filter(isWanted));
@@ -65,10 +67,10 @@ async function read(
 
 /** At least one whole day of slots from `day` on. Without a day, it reads on past days that are sold out. */
 export async function readDays(event: string, day = ''): Promise<Days> {
-  const isOpen = (slot: Slot) => sells(slot, cluster.now()) || opensIn(slot, cluster.now()) > 0;
+  const hasTickets = (slot: Slot) => ['seats', 'later'].includes(wayTo(slot, cluster.now()));
   const { found, isAll } = await read(event, day, PAGE, (slots) => {
     const whole = [...grouped(slots, dayOf).values()].slice(0, -1);
-    return whole.length >= (day ? 1 : WEEK) || whole.some((ofDay) => ofDay.some(isOpen));
+    return whole.length >= (day ? 1 : WEEK) || whole.some((ofDay) => ofDay.some(hasTickets));
   });
   const days = [...grouped(found, dayOf)];
   return { from: day, next: isAll ? undefined : days.pop()?.[0], days };
@@ -106,7 +108,8 @@ export async function readDates(
 
 /** The page for a slot: its tickets, its queue or its waitlist. */
 export function pathOf(slot: Slot, now: number): string | undefined {
-  if (!buyable(slot, now) && !(slot.state === 'on_sale' && opensIn(slot, now) > 0)) return undefined;
-  if (isSoldOut(slot)) return slot.waitlist.open ? `/w/${slot.id}` : undefined;
+  const way = wayTo(slot, now);
+  if (way === 'none') return undefined;
+  if (way === 'waitlist') return slot.waitlist.open ? `/w/${slot.id}` : undefined;
   return `/${slot.queue ? 'q' : 's'}/${slot.id}`;
 }

@@ -10,7 +10,7 @@ test('a name and an address that are refused are told as such, wherever they wer
     'Bitte geben Sie eine gültige E-Mail-Adresse ein, etwa name@example.org.',
     'Bitte geben Sie eine gültige E-Mail-Adresse ein, etwa name@example.org.',
     'Bitte keine Webadresse im Namen.',
-    'in English',
+    'Das hat nicht geklappt. Bitte prüfen Sie Ihre Angaben und versuchen Sie es erneut.',
   ]);
 });
 
@@ -25,9 +25,14 @@ test('a reason is told with its values as soon as the refusal arrives', async ()
   expect(told(problem)).toBe('One of the entries is too long. Please use at most 2,000 characters.');
 });
 
-test('the server’s sentence stands in for a value or a reason that is missing', async () => {
-  expect(told(await received({ reason: 'too-long' }))).toBe('in English');
-  expect(told(await received({ reason: 'of-a-later-version' }))).toBe('in English');
+test('the server’s sentence is only for staff who read English, and never a parser’s', async () => {
+  for (const problem of [await received({ reason: 'too-long' }), await received({ reason: 'of-a-later-version' })]) {
+    await loadWords('en');
+    expect([told(problem), toldStaff(problem)]).toEqual([expect.stringMatching(/^That didn’t work/), 'in English']);
+    expect(toldStaff({ ...problem, code: 'malformed-request' })).not.toContain('in English');
+    await loadWords('de');
+    expect(toldStaff(problem)).toMatch(/^Das hat nicht geklappt/);
+  }
 });
 
 test('staff and single pages can have their own words for a reason', async () => {

@@ -1,5 +1,5 @@
 //! Refusals: what the server says is wrong, in the visitor's words where there are some.
-import { addWords, type Key, say, sayIf, type Values } from '$lib/i18n/words.svelte';
+import { addWords, type Key, language, say, sayIf, STAFF_LANGUAGES, type Values } from '$lib/i18n/words.svelte';
 
 export type NamedPlace = { id: string; label: string };
 export type Problem = {
@@ -58,21 +58,21 @@ export const problemOf = (error: unknown): Problem => (error instanceof Refused 
 const MEMBERS: Record<string, Key> = { name: 'form.name.link', email: 'form.email.wrong' };
 const ofMember = ({ code, pointer }: Problem): Key | undefined => (code === 'rule-violated' ? MEMBERS[pointer?.split('/').pop() ?? ''] : undefined);
 
-/** The text of a problem's reason. An older node sends no `values`, and then only its own sentence is complete. */
-function ofReason({ code, reason, values, detail }: Problem, variant = ''): string | undefined {
+/** The text of a problem's reason, unless a value for it is missing. */
+function ofReason({ code, reason, values }: Problem, variant = ''): string | undefined {
   // A page that has a more precise text gives the problem a code with a dot.
   if (code.includes('.')) return undefined;
   const text = sayIf(`reason.${reason}${variant}`, values) ?? sayIf(`reason.${reason}`, values);
-  return text && /\{\w+\}/.test(text) ? detail : text;
+  return text && /\{\w+\}/.test(text) ? undefined : text;
 }
 
 /** The text of a problem's code, if it has one. */
 export const titleOf = ({ code, max, has }: Problem): string | undefined => sayIf(`problem.${code}`, { max: max ?? '', has: has ?? '' });
 
-/** What a customer is told. */
+/** What a customer is told. The server's own sentence is in English and for programmers, so it is never that. */
 export function told(problem: Problem): string {
   const member = ofMember(problem);
-  return ofReason(problem) ?? (member ? say(member) : (titleOf(problem) ?? problem.detail ?? say('problem.internal')));
+  return ofReason(problem) ?? (member ? say(member) : (titleOf(problem) ?? say(problem.status >= 400 && problem.status < 500 ? 'problem.refused' : 'problem.internal')));
 }
 
 /** The same as a heading and what follows it. A reason's first sentence says what is wrong, and the rest what to do. */
@@ -83,8 +83,11 @@ export function toldInParts(problem: Problem): [title: string, more: string | un
   return [title, more];
 }
 
-/** What staff are told. Without a reason, the server's English sentence says more than the code does. */
-export const toldStaff = (problem: Problem): string => ofReason(problem, '#staff') ?? problem.detail ?? told(problem);
+/** The server's own sentence, if staff can read it as it is: their pages are in English, and no parser wrote it. */
+export const plainDetail = ({ code, detail }: Problem): string | undefined => (code !== 'malformed-request' && (language() === 'en' || !STAFF_LANGUAGES.includes(language())) ? detail : undefined);
+
+/** What staff are told. Without a reason, the server's sentence says more than the code does. */
+export const toldStaff = (problem: Problem): string => ofReason(problem, '#staff') ?? plainDetail(problem) ?? told(problem);
 
 const LOST_REASONS = ['lost-sale', 'lost-sale-refunded', 'after-backup'] as const;
 export type LostReason = (typeof LOST_REASONS)[number];

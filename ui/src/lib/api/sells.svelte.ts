@@ -2,11 +2,14 @@
 import { client } from './client';
 
 const AGAIN_MS = 3_000;
-const state = $state({ sells: true });
+const state = $state({ sells: true, isReached: true });
 let asking = false;
 
 /** False while no node has a majority behind it. */
 export const sells = (): boolean => state.sells;
+
+/** Without an answer, the fault may well be the visitor's connection. */
+export const whyNothingSells = () => (state.isReached ? 'no-majority' : 'unreachable');
 
 /** Asks all nodes; ends when one can sell. Says whether that had to be waited for. */
 export async function askWhetherItSells(): Promise<boolean> {
@@ -14,7 +17,8 @@ export async function askWhetherItSells(): Promise<boolean> {
   asking = true;
   let waited = false;
   for (;;) {
-    state.sells = await client.GET('/readyz').then(({ response }) => response.ok, () => false);
+    const answer = await client.GET('/readyz').catch(() => undefined);
+    [state.sells, state.isReached] = [!!answer?.response.ok, !!answer];
     if (state.sells) break;
     waited = true;
     await new Promise((done) => setTimeout(done, AGAIN_MS));

@@ -8709,6 +8709,11 @@ export interface components {
              * @description The `expected_cash` that you saw. The request fails with 409 if the till's value has changed since.
              */
             expected?: number | null;
+            /**
+             * Format: int64
+             * @description Like `expected`, for the card payments less their payouts.
+             */
+            expected_cards?: number | null;
             /** @description Required if the counted cash differs from the expected cash. */
             reason?: string;
             /**
@@ -9925,7 +9930,7 @@ export interface components {
             month: components["schemas"]["FacetValue"][];
             tag: components["schemas"]["FacetValue"][];
         };
-        /** @description Either `amount`, or `basis_points` of the price. */
+        /** @description Either `amount`, or `basis_points` of the price. A ticket at no price has no fees, nor has an order of only such. */
         Fee: {
             amount?: components["schemas"]["Money"] | null;
             /**
@@ -10102,6 +10107,8 @@ export interface components {
             city: string;
             id: string;
             price_from?: components["schemas"]["Money"] | null;
+            runs_until?: components["schemas"]["Time"] | null;
+            sale: components["schemas"]["Sale"];
             starts_at: components["schemas"]["Time"];
             state: components["schemas"]["ShowtimeState"];
             tickets: components["schemas"]["TicketsLeft"];
@@ -10551,6 +10558,7 @@ export interface components {
             now?: components["schemas"]["Time"] | null;
             /** @description The order created from this hold. */
             order?: string | null;
+            order_status?: components["schemas"]["OrderStatus"] | null;
             package?: components["schemas"]["HeldPackage"] | null;
             places: components["schemas"]["PricedPlace"][];
             receipt: components["schemas"]["Receipt"];
@@ -10580,6 +10588,8 @@ export interface components {
             /** @description Place IDs, or objects `{"id", "ticket_type"}`. Without a ticket type, the tier's default is used. */
             places?: components["schemas"]["WantedPlace"][];
             replaces?: components["schemas"]["ReplacedTickets"] | null;
+            /** @description An unpaid order with places at this showtime. It is cancelled, as a whole, if the hold is granted, and stays as it is otherwise. The hold can have its places unless people are on the waitlist. Needs the order's token, and is only for a new hold at one showtime. */
+            replaces_order?: string | null;
             /**
              * @description Code of a voucher. It counts as used unless the hold ends without an order. To hinder guessing, an unknown, expired or unsuitable code gets the same refusal, `voucher-invalid`.
              * @example SUMMER-26
@@ -11352,6 +11362,8 @@ export interface components {
             /** @description The showtime's price tiers, including the hidden ticket types that the memberships unlock. */
             price_tiers: components["schemas"]["PriceTier"][];
             prices: components["schemas"]["TierPrices"][];
+            /** @description For this member or subscriber. */
+            sale: components["schemas"]["Sale"];
         };
         MemberEntitlement: {
             discount?: components["schemas"]["Discount"] | null;
@@ -12030,6 +12042,13 @@ export interface components {
             right: string;
             state: components["schemas"]["SeatRightState"];
         };
+        /** @description What the buyer of an unpaid order can do. */
+        NextSteps: {
+            actions: components["schemas"]["OrderAction"][];
+            /** @description The items that cannot simply be held again. */
+            obstacles: components["schemas"]["RebookingObstacle"][];
+            offers: components["schemas"]["StandingOffer"][];
+        };
         NodeClock: {
             node: string;
             /**
@@ -12231,6 +12250,7 @@ export interface components {
             items: components["schemas"]["OrderItem"][];
             /** @description Extras, donations and a gift voucher. */
             lines?: components["schemas"]["OrderLine"][];
+            next?: components["schemas"]["NextSteps"] | null;
             /** @description Note by staff; only visible to staff. */
             note?: string | null;
             organization: string;
@@ -12247,6 +12267,7 @@ export interface components {
             season_tickets?: components["schemas"]["OrderedSeasonSeat"][];
             /** @description `pending`, `paid`, `partly_refunded`, `refunded`, `cancelled` or `failed`. */
             state: string;
+            status: components["schemas"]["OrderStatus"];
             /** @description The organization's own Stripe account that receives the payment; staff only. */
             stripe_account?: string | null;
             /** @description True if the order is paid in Stripe's test mode, where no money moves. */
@@ -12270,6 +12291,11 @@ export interface components {
             utm_source?: string | null;
             waiver?: components["schemas"]["Waiver"] | null;
         };
+        /**
+         * @description `pay` at `payments[0].page` or as `transfer` says, `cancel`, or `rebook`: hold the same places again, after cancelling the order if it is pending.
+         * @enum {string}
+         */
+        OrderAction: "pay" | "cancel" | "rebook";
         /** @description An order for extras that go with this order's tickets. */
         OrderAddition: {
             booking_reference: string;
@@ -12352,6 +12378,7 @@ export interface components {
             package?: string | null;
             places: components["schemas"]["PricedPlace"][];
             receipt: components["schemas"]["Receipt"];
+            runs_until?: components["schemas"]["Time"] | null;
             showtime: string;
             starts_at: components["schemas"]["Time"];
             /** @description The event's title. */
@@ -12437,6 +12464,11 @@ export interface components {
             /** @description `creating` (waiting for the provider), `awaiting_buyer`, `capturing` (authorized, seats are kept) or `captured`; `lapsing`, `voiding` and `voided` if it will not be paid. Until its order is paid, a transfer is `awaiting_transfer` and a gift voucher `reserved`. */
             state: string;
         };
+        /**
+         * @description What to tell the buyer. While the order is `pending`: `starting` (the provider's page is not there yet), `unpaid`, `declined` (the buyer can try again), `confirming` or `awaiting_transfer`. If it has ended unpaid: `timed_out`, `transfer_missed`, `failed` or `cancelled`. With tickets to use: `booked`, `passed_on` (all of them) or `exchange_unpaid`. `called_off` if all its showtimes were cancelled and it has not been refunded. The others say how money went back; with `cancelled` and `partly_cancelled` none has.
+         * @enum {string}
+         */
+        OrderStatus: "starting" | "unpaid" | "declined" | "confirming" | "awaiting_transfer" | "timed_out" | "transfer_missed" | "failed" | "cancelled" | "partly_cancelled" | "called_off" | "booked" | "passed_on" | "exchange_unpaid" | "on_resale" | "refunded" | "partly_refunded" | "refund_failed" | "credited" | "returned_to_voucher" | "donated" | "subscription_cancelled";
         OrderStep: {
             at: components["schemas"]["Time"];
             /** @description ID of an API key, user or client; or `buyer` or `node`. */
@@ -13064,6 +13096,7 @@ export interface components {
             email?: string | null;
             /** @description The order's state: `pending`, `paid`, `partly_refunded`, `refunded`, `cancelled` or `failed`. */
             state: string;
+            status: components["schemas"]["OrderStatus"];
         };
         PayoutBody: {
             /** @description Why it goes back in another way than it was paid. Only the pages must give one. Buyers do not see it. */
@@ -13626,6 +13659,15 @@ export interface components {
             /** @description IDs of the cluster secrets that are valid on this node, newest first. They reveal nothing about the secrets. */
             secrets: string[];
         };
+        RebookingObstacle: {
+            hold: string;
+            reason: components["schemas"]["RebookingReason"];
+        };
+        /**
+         * @description With `queue`, the buyer needs a turn. With `waitlist`, released places go to those who wait.
+         * @enum {string}
+         */
+        RebookingReason: "closed" | "waitlist" | "sold_out" | "queue";
         /** @description `total` is exactly `subtotal` − `discount` + `fees` + those `taxes` that are not `included`. */
         Receipt: {
             discount: components["schemas"]["Money"];
@@ -14138,6 +14180,30 @@ export interface components {
             /** @description Label of the last row; by default the block's last. */
             to?: string | null;
         };
+        /** @description Whether a visitor can book. For a draft event, it is as if the event were published. */
+        Sale: {
+            closes_at?: components["schemas"]["Time"] | null;
+            /** @description How the status changes with time alone, earliest first, so that an open page need not ask again. */
+            later: components["schemas"]["SaleChange"][];
+            opens_at?: components["schemas"]["Time"] | null;
+            /** @description With `members_only`: the membership schemes that have tickets. */
+            schemes?: string[];
+            status: components["schemas"]["SaleStatus"];
+            /**
+             * Format: int32
+             * @description If a bank transfer is the only way to pay online: how many days before the start `box_office` begins.
+             */
+            transfer_days?: number | null;
+        };
+        SaleChange: {
+            at: components["schemas"]["Time"];
+            status: components["schemas"]["SaleStatus"];
+        };
+        /**
+         * @description Places can be held while it is `open`, `few` (less than a tenth is left) or `box_office` (tickets cannot be paid for online, except with a gift voucher). Sales open later if it is `not_yet`, or `presale`, which is open for others. With `members_only` and `code_only`, every ticket type is hidden. `paused` is for all showtimes, after a restore or while the date is in doubt. `closed` becomes `over` when the showtime has ended too.
+         * @enum {string}
+         */
+        SaleStatus: "open" | "few" | "box_office" | "members_only" | "code_only" | "presale" | "not_yet" | "paused" | "sold_out" | "closed" | "postponed" | "cancelled" | "over";
         Sales: {
             days: components["schemas"]["SalesDay"][];
             time_zone: string;
@@ -14432,7 +14498,7 @@ export interface components {
             rule?: components["schemas"]["SeriesRule"] | null;
             /**
              * Format: int32
-             * @description When sales end, in minutes before the start; by default at the start.
+             * @description When sales end, in minutes before the start, or after it if negative; by default at the start.
              */
             sales_end_minutes_before?: number | null;
             /** @description What the showtimes have in common: the body of a showtime without `starts_at`, `ends_at` and `on_sale_until`. */
@@ -14531,6 +14597,8 @@ export interface components {
             queue?: boolean | null;
             /** @description Why the showtime was cancelled, postponed or moved; shown to buyers. */
             reason?: string;
+            runs_until?: components["schemas"]["Time"] | null;
+            sale: components["schemas"]["Sale"];
             starts_at: components["schemas"]["Time"];
             state?: components["schemas"]["ShowtimeState"];
             /** @description By default those of `/price-defaults`; `[]` for none. */
@@ -14759,7 +14827,7 @@ export interface components {
             origins: string[];
         };
         /**
-         * @description Makes a door serve all showtimes of the event on the same day, including those that run on past midnight. With `current`, a first entry more than 15 minutes before the ticket's slot is `too_early`, and one after its end `too_late`. `day` admits at any time.
+         * @description Makes a door serve all showtimes of the event on the same day, including those that run on past midnight. With `current`, a first entry more than 15 minutes before the ticket's slot is `too_early`, and one after its end `too_late`, unless the slot was on sale in the last 15 minutes. `day` admits at any time.
          * @enum {string}
          */
         Slots: "current" | "day";
@@ -14773,6 +14841,11 @@ export interface components {
             attributes: string[];
             row: string;
             seats: string[];
+        };
+        /** @description A waitlist offer that outlasts the order. Once the order has ended, its hold is active again. */
+        StandingOffer: {
+            hold: string;
+            until: components["schemas"]["Time"];
         };
         StripeAccount: {
             /** @description Stripe's ID of the account. */
@@ -15320,7 +15393,7 @@ export interface components {
             /** @description With the fees and taxes of one ticket, before discounts. */
             price: components["schemas"]["Money"];
         };
-        /** @description The tickets that the public can still get. It does not say whether sales are open. */
+        /** @description The tickets that the public can still get. `sale` says whether sales are open. */
         TicketsLeft: {
             /**
              * Format: int32
@@ -15366,6 +15439,8 @@ export interface components {
         /** @description Current ticket prices in a tier. */
         TierPrices: {
             from?: components["schemas"]["Money"] | null;
+            /** @description The cheapest type that everybody can have now; absent if the tier has only one. It is the default type, or one with some of its quota left that is for no group: its name has none, such as children, and it has no `description` or is listed before the default type. */
+            suggested?: string | null;
             ticket_types: components["schemas"]["TicketPrice"][];
             tier: string;
             to?: components["schemas"]["Money"] | null;
@@ -15844,6 +15919,8 @@ export interface components {
             /** @description The showtime's price tiers, including the hidden ticket types that the voucher unlocks. */
             price_tiers: components["schemas"]["PriceTier"][];
             prices: components["schemas"]["TierPrices"][];
+            /** @description For somebody with this code. */
+            sale: components["schemas"]["Sale"];
         };
         /** @description Members as in `VoucherBody`, all optional. */
         VoucherPatch: {
@@ -16005,7 +16082,7 @@ export interface components {
          * @description The state of a waitlist entry.
          * @enum {string}
          */
-        WaitlistState: "unconfirmed" | "waiting" | "offered" | "claimed" | "left" | "over";
+        WaitlistState: "unconfirmed" | "waiting" | "offered" | "ordered" | "claimed" | "left" | "over";
         /** @description Public information about a showtime's waitlist. */
         WaitlistSummary: {
             /** @description Whether people can join the waitlist for tickets that are not available. */
@@ -25121,7 +25198,7 @@ export interface operations {
                 near?: string;
                 /** @description Maximum distance from `near` */
                 within_km?: number;
-                /** @description Starts at this time or later; by default now */
+                /** @description Starts at this time or later, or is on sale until later; by default now */
                 from?: string;
                 /** @description Starts before this time */
                 until?: string;
@@ -25800,6 +25877,8 @@ export interface operations {
                 state?: string;
                 /** @description Only starting at this time or later */
                 from?: components["schemas"]["Time"];
+                /** @description Also those that started up to 31 days before `from`, if they or their sales have not ended */
+                running?: boolean;
                 /** @description Only starting before this time */
                 until?: components["schemas"]["Time"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */

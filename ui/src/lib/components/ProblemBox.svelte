@@ -1,6 +1,6 @@
 <!-- What went wrong, in words, with what can be done about it. -->
 <script lang="ts">
-  import { type Problem, sellsNothing, toldInParts } from '$lib/api/problem';
+  import { type Problem, toldInParts } from '$lib/api/problem';
   import { say } from '$lib/i18n/words.svelte';
 
   let { problem, retry }: { problem: Problem; retry?: () => void } = $props();
@@ -9,8 +9,7 @@
 
 <div class="note bad" role="alert">
   <h2>{title}</h2>
-  {#if more && (!sellsNothing(problem) || problem.code === 'outcome-unknown')}<p>{more}</p>{/if}
-  {#if sellsNothing(problem)}<p>{say('look.not.buy')}</p>{/if}
+  {#if more}<p>{more}</p>{/if}
   {#if retry}<button class="button small" type="button" onclick={retry}>{say('retry')}</button>{/if}
   {#if problem.request_id && problem.status >= 500}<p class="small dim">{say('request', { id: problem.request_id })}</p>{/if}
 </div>

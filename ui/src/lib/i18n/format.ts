@@ -90,6 +90,8 @@ export const day = (at: string, zone: string) => date(at, zone, { weekday: 'long
 export const dayShort = (at: string, zone: string) => date(at, zone, { weekday: 'short', day: 'numeric', month: 'short' });
 export const time = (at: string, zone: string) => date(at, zone, { hour: 'numeric', minute: '2-digit' });
 export const dayAndTime = (at: string, zone: string) => `${date(at, zone, { weekday: 'long', day: 'numeric', month: 'long' })}, ${time(at, zone)}`;
+/** What follows the start of a performance that runs for several days. */
+export const lastDay = ({ runs_until: end, zone }: { runs_until?: string | null; zone?: string | null }) => (end ? ` – ${dayShort(end, zone ?? 'UTC')}` : '');
 
 /** How long something lasts: "5 minutes", or seconds where it is no whole number of them. */
 export function lasting(seconds: number): string {

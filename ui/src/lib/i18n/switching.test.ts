@@ -35,7 +35,7 @@ test('a refusal is shown, and the language can be changed, although the reasons 
   const offline = Promise.reject(new Error('offline'));
   delays.set('en/reasons', offline).set('de/reasons', offline);
   const { problem } = await read({ code: 'conflict', reason: 'fund-closed', detail: 'the fund is closed' }, 409);
-  expect(told(problem)).toBe('the fund is closed');
+  expect(told({ ...problem, status: 409 })).toBe('problem.refused');
   await loadWords('de');
   expect(sayIf('base')).toBe('de');
 });

@@ -1,7 +1,7 @@
 <!-- One performance or subscription in the basket: its tickets with their types, or what can be done once its seats are released. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { date, list, money, time } from '$lib/i18n/format';
+  import { date, lastDay, list, money, time } from '$lib/i18n/format';
   import { sayIf } from '$lib/i18n/words.svelte';
   import { inLanguage } from '$lib/components/brand.svelte';
   import Exact from '$lib/components/Exact.svelte';
@@ -134,7 +134,7 @@
                   weekday: 'short',
                   day: 'numeric',
                   month: 'long',
-                })}, <Exact text={time(showtime.starts_at, zone)} />{/if}
+                })}, <Exact text={time(showtime.starts_at, zone)} />{lastDay(showtime)}{/if}
             </strong>
             {#if season}<br />{season.venues}{:else if venue}<br />{venue.name}{/if}
             {#each inWords((season?.seats ?? hold.places).map((place) => place.label)) as text (text)}<br /><Exact

@@ -4,17 +4,19 @@
   import { dayAndTime } from '$lib/i18n/format';
   import { PaymentMethod } from '$domain/showtimes/payment-method.svelte';
   import { zone } from '$domain/showtimes/sale';
-  import { isTooNear } from '$domain/showtimes/transfer-cut-off';
   import UnpayableNotice from '$shop/showtimes/UnpayableNotice.svelte';
   import type { Line } from './contents.svelte';
 
   let { lines }: { lines: Line[] } = $props();
+  const DAY_MS = 86_400_000;
   const payment = new PaymentMethod();
   const organization = $derived(lines[0]?.show.event.organization ?? '');
   const loading = $derived(payment.load(organization));
   const dates = $derived(
     lines
-      .filter(({ show }) => isTooNear(show.showtime, now(), payment.cutOffDays))
+      .filter(
+        ({ show }) => payment.cutOffDays && Date.parse(show.showtime.starts_at) < now() + payment.cutOffDays * DAY_MS,
+      )
       .map(({ title, show: { showtime } }) => `${title} (${dayAndTime(showtime.starts_at, zone(showtime))})`),
   );
 </script>

@@ -191,7 +191,7 @@
       if (placed.lines?.some(({ membership }) => membership))
         (await import('$domain/memberships/joined.svelte').catch(() => undefined))?.notePlaced(placed);
       markOrdered(holds, placed);
-      details.finish();
+      details.finish(placed.id);
       forgetCodes();
       more.wanted.forget();
       leaveFor(placed, token ?? '', shown);

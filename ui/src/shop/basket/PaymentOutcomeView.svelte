@@ -3,6 +3,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import SignInLinkForm from '$domain/account/SignInLinkForm.svelte';
+  import { orderStatusText } from '$domain/orders/status';
   import { client, given, type Schemas } from '$lib/api/client';
   import { follow } from '$lib/api/follow';
   import { type Problem, problemOf } from '$lib/api/problem';
@@ -12,18 +13,37 @@
 
   let { token, buying }: { token: string; buying: 'tickets' | 'gift' | 'lines' } = $props();
   const [ASK_FIRST_MS, ASK_LAST_MS] = [700, 8_000];
-  const OUTCOMES: Record<string, 'pending' | 'paid' | 'failed' | 'refunded'> = {
-    pending: 'pending',
-    paid: 'paid',
-    partly_refunded: 'paid',
-    refunded: 'refunded',
+  const OUTCOMES: Record<Schemas['OrderStatus'], 'pending' | 'paid' | 'failed' | 'refunded' | 'other'> = {
+    starting: 'pending',
+    unpaid: 'pending',
+    confirming: 'pending',
+    awaiting_transfer: 'pending',
+    declined: 'failed',
+    timed_out: 'failed',
+    transfer_missed: 'failed',
     failed: 'failed',
-    cancelled: 'failed',
+    booked: 'paid',
+    refunded: 'refunded',
+    partly_refunded: 'refunded',
+    credited: 'refunded',
+    returned_to_voucher: 'refunded',
+    cancelled: 'other',
+    partly_cancelled: 'other',
+    called_off: 'other',
+    passed_on: 'other',
+    exchange_unpaid: 'other',
+    on_resale: 'other',
+    refund_failed: 'other',
+    donated: 'other',
+    subscription_cancelled: 'other',
   };
   let status: Schemas['PaymentStatus'] | undefined = $state.raw();
   let problem: Problem | undefined = $state.raw();
   const isUnknown = $derived(!token || problem?.status === 404);
-  const outcome = $derived(isUnknown ? 'unknown' : status && OUTCOMES[status.state]);
+  const outcome = $derived(isUnknown ? 'unknown' : status && OUTCOMES[status.status]);
+  const heading = $derived(
+    outcome === 'other' ? status && orderStatusText(status.status) : outcome && t(`outcome.${outcome}`),
+  );
 
   async function load(): Promise<void> {
     if (!token) return;
@@ -36,18 +56,18 @@
   }
   onMount(() => {
     void load();
-    return follow(load, () => !outcome || outcome === 'pending', ASK_FIRST_MS, ASK_LAST_MS);
+    return follow(load, () => !outcome || status?.state === 'pending', ASK_FIRST_MS, ASK_LAST_MS);
   });
 </script>
 
 {#if outcome}
-  <Title text={t(`outcome.${outcome}`)} />
+  <Title text={heading ?? ''} />
   <div class="stack">
     <div aria-live="polite">
-      <h1 data-outcome={outcome}>{t(`outcome.${outcome}`)}</h1>
+      <h1 data-outcome={outcome}>{heading}</h1>
       <p class="say">
-        {#if outcome !== 'paid'}{t(`outcome.${outcome}.more`)}
-        {:else if status?.email}{t(`outcome.paid.${buying}`, { email: status.email })}{/if}
+        {#if outcome === 'paid'}{status?.email && t(`outcome.paid.${buying}`, { email: status.email })}
+        {:else if outcome !== 'other'}{t(`outcome.${outcome}.more`)}{/if}
       </p>
     </div>
     {#if buying === 'tickets' && (outcome === 'paid' || outcome === 'unknown')}

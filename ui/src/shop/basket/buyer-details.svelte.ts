@@ -8,6 +8,8 @@ import { memberToken } from '$domain/memberships/proof';
 import type { Answers } from '$domain/orders/questions';
 
 export const FORM = 'usher.form';
+/** The organisation whose box for news was ticked for an order, for when that goes back into the basket. */
+export const tickedFor = (order: string): string => `usher.ticked.${order}`;
 /** `marketing` is the organisation whose box was ticked, so that the tick never counts for another. */
 type Choices = { remember: boolean; texts: boolean; transfer: boolean; marketing?: string };
 
@@ -54,8 +56,9 @@ export class Details {
   }
 
   /** Called once the order is placed. */
-  finish(): void {
+  finish(order: string): void {
     this.isFinished = true;
+    visit.set(tickedFor(order), this.choices.marketing);
     visit.set(FORM);
     rememberBuyer(this.choices.remember ? $state.snapshot(this.buyer) : undefined);
   }

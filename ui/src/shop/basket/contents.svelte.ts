@@ -5,7 +5,7 @@ import { allKept, holdToken, isOffer, ofHold, queueTicket } from '$lib/api/kept'
 import { Once } from '$lib/api/idempotency';
 import { type Problem, problemOf } from '$lib/api/problem';
 import { device } from '$lib/api/storage';
-import { dayShort, time } from '$lib/i18n/format';
+import { dayShort, lastDay, time } from '$lib/i18n/format';
 import { alike, lacking } from '$domain/seat-map/alike';
 import { readShow, type Show } from '$shop/showtimes/show';
 import type { HeldSeason } from '$shop/subscriptions/basket-parts';
@@ -85,7 +85,7 @@ export class Line {
   get when(): string {
     if (this.season) return this.season.dates;
     const { startsAt, zone } = this.item;
-    return `${dayShort(startsAt, zone)}, ${time(startsAt, zone)}`;
+    return `${dayShort(startsAt, zone)}, ${time(startsAt, zone)}${lastDay(this.show.showtime)}`;
   }
   get seller(): string {
     return sellerOf(this.show.event.organization, this.hold.total.currency);
@@ -328,6 +328,17 @@ export class BasketContents {
       } catch (error) {
         line.problem = lacking(problemOf(error), best);
       }
+    });
+  }
+
+  /** Takes up the waitlist offer that holds the line's places again, now that its order has ended. */
+  resumeOffer(line: Line, token: string): Promise<boolean> {
+    return this.change(line, async () => {
+      const { extras = [], joining } = line.hold;
+      line.item = { ...line.item, token };
+      line.hold = (await loadHold(line.item)) ?? line.hold;
+      if (joining) await this.holdWith(line, { joining });
+      await this.holdExtrasAgain(line, extras);
     });
   }
 

@@ -7,11 +7,11 @@ import { type Answers, keyOf, ofOrder as askedIn } from '$domain/orders/question
 import { keepCodes } from '$shop/payments/codes';
 import { readShow } from '$shop/showtimes/show';
 import { type BasketContents, describe, Line } from './contents.svelte';
-import { FORM } from './buyer-details.svelte';
+import { FORM, tickedFor } from './buyer-details.svelte';
 import { holdsOf, wantedOf } from './from-order';
 import { questionsOf } from './questions';
 import { PROMO } from './quote.svelte';
-import { dropItem, type Hold, itemFor } from './store.svelte';
+import { dropItem, type Hold, itemFor, markOrdered } from './store.svelte';
 import type { WantedLines } from './wanted-lines.svelte';
 
 type Order = Schemas['Order'];
@@ -41,6 +41,7 @@ function keepForm(order: Order, lines: Line[]): void {
   const { name = '', email = '', phone } = order.buyer;
   const choices = {
     remember: !!rememberedBuyer(),
+    marketing: visit.get(tickedFor(order.id)) ?? undefined,
     texts: !!order.text_messages_to,
     transfer: order.payments.some(({ method }) => method === 'transfer'),
   };
@@ -72,20 +73,28 @@ async function holdAgain(contents: BasketContents, line: Line, all: Hold[]): Pro
 export async function refill(contents: BasketContents, id: string): Promise<WantedLines | undefined> {
   const headers = holdToken(ofOrder(id)?.token ?? '');
   const order = await given(client.GET('/api/v1/orders/{order}', { params: { path: { order: id } }, headers }));
+  markOrdered([], order);
   const hasEnded = order.state === 'cancelled' || order.state === 'failed';
   const all = hasEnded ? await Promise.all(holdsOf(order).map(releasedLine)) : [];
   // A reload must not bring back what the buyer has removed since.
   history.replaceState(history.state, '', withCampaign('/basket'));
   const lines = all.filter(({ item }) => !itemFor(item.showtime));
-  if (!lines.length) return undefined;
+  if (!all.length) return undefined;
   keepForm(order, all);
   visit.set(PROMO);
   // Each attempt changes its line's hold, so the others are compared as they were ordered.
   const ordered = all.map(({ hold }) => hold);
+  // The code of seats that others have replaced is for those now.
+  for (const { hold } of all.filter((line) => !lines.includes(line)))
+    if (hold.voucher) store(PROMO, hold.voucher, visit);
   for (const line of lines) {
+    const token = ofHold(line.hold.id)?.token ?? '';
     // A line whose item names an order would lead back to that order.
     dropItem(line.item);
-    await holdAgain(contents, line, ordered);
+    if (order.next?.offers.some(({ hold }) => hold === line.hold.id)) {
+      if (line.hold.voucher) store(PROMO, line.hold.voucher, visit);
+      await contents.resumeOffer(line, token);
+    } else await holdAgain(contents, line, ordered);
   }
   contents.lines = [...contents.lines, ...lines];
   return wantedOf(order);

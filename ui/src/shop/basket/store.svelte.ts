@@ -82,6 +82,14 @@ export function markOrdered(holds: string[], { id, state, payments: [payment] }:
   refreshBasket();
 }
 
+/** Cancels an item's order, unless it has been paid meanwhile: cancelling would then refund it. */
+export async function cancelUnpaid(item: BasketItem | undefined): Promise<void> {
+  const request = { params: { path: { order: item?.order ?? '' } }, headers: holdToken(item?.token ?? '') };
+  const order = await given(client.GET('/api/v1/orders/{order}', request));
+  const canCancel = order.next?.actions.includes('cancel');
+  markOrdered([], canCancel ? await given(client.POST('/api/v1/orders/{order}/cancel', request)) : order);
+}
+
 /** Forgets an item without releasing its hold. */
 export function dropItem(item: BasketItem): void {
   forget(item.hold);

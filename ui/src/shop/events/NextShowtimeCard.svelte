@@ -2,29 +2,26 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { now } from '$lib/api/now.svelte';
-  import { dayAndTime, money } from '$lib/i18n/format';
+  import { dayAndTime, lastDay, money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
-  import { buyable, isSoldOut, lowest, opensIn, zone } from '$domain/showtimes/sale';
+  import { lowest, zone } from '$domain/showtimes/sale';
+  import { isOpen, nextDate, saleTag, statusAt, wayTo } from '$domain/showtimes/sale-status';
   import { dayOf } from '$domain/showtimes/slots';
-  import { isBoxOfficeOnly, stateOnline } from '$domain/showtimes/transfer-cut-off';
-  import { nextDate } from './next-showtime';
   import { t } from 'texts:event';
 
-  type Props = { coming: Schemas['Showtime'][]; wantedDay?: string; cutOffDays: number };
-  const { coming, wantedDay, cutOffDays }: Props = $props();
+  type Props = { coming: Schemas['Showtime'][]; wantedDay?: string };
+  const { coming, wantedDay }: Props = $props();
   const wanted = $derived(coming.filter((showtime) => dayOf(showtime) === wantedDay));
   const next = $derived(nextDate(wanted.length ? wanted : coming, now()));
 
   function mainLink(showtime: Schemas['Showtime']): { href: string; text: string } | undefined {
-    if (isBoxOfficeOnly(showtime, now(), cutOffDays)) return undefined;
-    const isOpen = buyable(showtime, now());
-    if (isOpen && isSoldOut(showtime)) {
+    const way = wayTo(showtime, now());
+    if (way === 'none' || statusAt(showtime.sale, now()) === 'box_office') return undefined;
+    if (way === 'waitlist')
       return showtime.waitlist.open ? { href: `/w/${showtime.id}`, text: t('waitlist') } : undefined;
-    }
-    const opensLater = showtime.state === 'on_sale' && opensIn(showtime, now()) > 0;
-    if (showtime.queue && (isOpen || opensLater)) return { href: `/q/${showtime.id}`, text: t('queue.join') };
-    return isOpen ? { href: `/s/${showtime.id}`, text: t('next.book') } : undefined;
+    if (showtime.queue) return { href: `/q/${showtime.id}`, text: t('queue.join') };
+    return way === 'seats' ? { href: `/s/${showtime.id}`, text: t('next.book') } : undefined;
   }
 
   /** Leaves no entry in the history, so Back still leads to the programme. */
@@ -37,22 +34,22 @@
 </script>
 
 {#if next}
-  {@const sells = buyable(next, now()) && !isSoldOut(next)}
-  {@const price = sells && !isBoxOfficeOnly(next, now(), cutOffDays) ? lowest(next) : undefined}
+  {@const sells = wayTo(next, now()) === 'seats'}
+  {@const price = isOpen(next, now()) ? lowest(next) : undefined}
   {@const link = mainLink(next)}
-  {@const label = sells && next !== coming[0] ? 'next.available' : 'next.date'}
+  {@const label = isOpen(next, now()) && next !== coming[0] ? 'next.available' : 'next.date'}
   <div class="next-date">
     <p>
       <span class="dim">{t(coming.length === 1 || wanted.length ? 'next.only' : label)}</span>
-      <strong><Exact text={dayAndTime(next.starts_at, zone(next))} /></strong>
+      <strong><Exact text={dayAndTime(next.starts_at, zone(next)) + lastDay(next)} /></strong>
       {#if price}
         <Filled text={t(price.amount ? 'next.price' : 'price.free')} price={money(price, true)} />
       {:else}
-        {stateOnline(next, now(), cutOffDays).word}
+        {saleTag(next, now()).word}
       {/if}
     </p>
     <div class="row">
-      {#if next.state === 'on_sale' && next.presales?.length && opensIn(next, now()) > 0}
+      {#if next.presales?.length && wayTo(next, now()) === 'later'}
         {#await import('$shop/memberships/PresaleNotice.svelte') then { default: Presale }}
           <Presale sale={next} zone={zone(next)} isMain />
         {/await}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
-  import { dayShort } from '$lib/i18n/format';
+  import { dayShort, lastDay } from '$lib/i18n/format';
   import { say } from '$lib/i18n/words.svelte';
   import Poster from '$lib/components/Poster.svelte';
 
@@ -25,7 +25,7 @@
     <ul class="plain">
       {#each others as { id, path = `/e/${id}`, title, image, next_showtime: next } (id)}
         <li><a href={path}>{#if image}<Poster image={{ ...image, alt: '' }} sizes="(min-width: 56rem) 22vw, 45vw" />{/if}<strong>{title.map(({ text }) => text).join('')}</strong></a>
-          {#if next}<div class="small dim">{dayShort(next.starts_at, next.zone)}, {next.venue_name}</div>{/if}</li>
+          {#if next}<div class="small dim">{dayShort(next.starts_at, next.zone)}{lastDay(next)}, {next.venue_name}</div>{/if}</li>
       {/each}
     </ul>
   </section>

@@ -1,8 +1,8 @@
 <!-- An exchange whose difference has not been paid: paying after all, giving up, or why it has ended. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { dayAndTime, localZone, money, time } from '$lib/i18n/format';
-  import { t } from 'texts:order+exchange';
+  import { dayAndTime, lastDay, localZone, money, time } from '$lib/i18n/format';
+  import { t } from 'texts:order+order-status+exchange';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
@@ -43,14 +43,14 @@
     {@const isDeclined = !!payment.declined && !isConfirming}
     <div class="note {isDeclined ? 'bad' : 'warn'}">
       <h2>
-        {#if isConfirming}{t('order.confirming')}
+        {#if isConfirming}{t('status.confirming')}
         {:else if payment.state === 'creating'}{t('order.asking')}
-        {:else}{t(isDeclined ? 'order.declined' : 'order.unpaid')}{/if}
+        {:else}{t(isDeclined ? 'status.declined' : 'status.unpaid')}{/if}
       </h2>
       {#each exchange.items as item, n (n)}
         <p>
           {t('change.sums.new')}:
-          <strong>{item.title}, <Exact text={dayAndTime(item.starts_at, item.zone)} /></strong><br />
+          <strong>{item.title}, <Exact text={dayAndTime(item.starts_at, item.zone)} />{lastDay(item)}</strong><br />
           <Exact text={describe(placesIn(item))} />
         </p>
       {/each}

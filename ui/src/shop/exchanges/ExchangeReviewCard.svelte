@@ -1,7 +1,7 @@
 <!-- The last step of an exchange, in the shape of the new ticket. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { dayAndTime, dayShort, time } from '$lib/i18n/format';
+  import { dayAndTime, dayShort, lastDay, time } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import type { Show } from '$shop/showtimes/show';
   import ExchangeBackLink from './ExchangeBackLink.svelte';
@@ -30,7 +30,9 @@
             <s>{dayShort(old.starts_at, old.zone ?? 'UTC')}, <Exact text={time(old.starts_at, old.zone ?? 'UTC')} /></s>
           {/if}
         </p>
-        <h1 tabindex="-1" use:announce><Exact text={dayAndTime(showtime.starts_at, showtime.zone ?? 'UTC')} /></h1>
+        <h1 tabindex="-1" use:announce>
+          <Exact text={dayAndTime(showtime.starts_at, showtime.zone ?? 'UTC')} />{lastDay(showtime)}
+        </h1>
         {@render children()}
       </div>
       <div class="stub">{@render stub()}</div>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { problemOf } from '$lib/api/problem';
-  import { dayAndTime } from '$lib/i18n/format';
+  import { dayAndTime, lastDay } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { go } from '$lib/navigation/router.svelte';
@@ -88,7 +88,9 @@
         text={t('change.back')}
       />
       <h1 tabindex="-1" use:announce>{house.count ? t('pick.choose', { n: size }) : t('choose.tickets')}</h1>
-      <p class="small">{show.event.title}, <Exact text={dayAndTime(showtime.starts_at, showtime.zone ?? 'UTC')} /></p>
+      <p class="small">
+        {show.event.title}, <Exact text={dayAndTime(showtime.starts_at, showtime.zone ?? 'UTC')} />{lastDay(showtime)}
+      </p>
     </div>
   </section>
   <div class="wrap body">

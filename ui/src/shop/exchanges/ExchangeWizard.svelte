@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { Schemas } from '$lib/api/client';
-  import { dayAndTime } from '$lib/i18n/format';
+  import { dayAndTime, lastDay } from '$lib/i18n/format';
   import { sayIf } from '$lib/i18n/words.svelte';
   import { t } from 'texts:order+exchange';
   import { inLanguage } from '$lib/components/brand.svelte';
@@ -112,7 +112,7 @@
         <h1 tabindex="-1" use:announce>{t('change.title')}</h1>
         <p class="small">
           <strong>{event.title}</strong><br />
-          <Filled text={t('change.booked')} when={dayAndTime(showtime.starts_at, zone)} /><br />
+          <Filled text={t('change.booked')} when={dayAndTime(showtime.starts_at, zone) + lastDay(showtime)} /><br />
           <Exact text={describe(valid)} /><br />
           <Filled text={t('order.reference')} reference={order.booking_reference} />
         </p>

@@ -1,6 +1,5 @@
 // What the order page loads if its tickets were or can be exchanged or resold, or if their buyer has a choice.
 import { client, given, type Schemas } from '$lib/api/client';
-import { isOnResale } from '$domain/orders/items';
 import { hasJustFailed, justIssued } from './outcome';
 import { explained } from './exchange-text';
 import { t } from 'texts:exchange';
@@ -26,12 +25,11 @@ export async function readOptions(
 
 /** The page's heading and the sentence below it, where "You're booked!" would mislead. */
 export function headline(order: Schemas['Order'], hasChoice: boolean): { title: string; more?: string } | undefined {
-  if (order.exchange_payment?.state === 'pending') return { title: t('change.pending') };
+  if (order.status === 'exchange_unpaid') return undefined;
   const n = justIssued(order).length;
   if (hasChoice && n) return { title: t('choice.changed', { n }), more: t('choice.changed.more') };
   if (hasChoice) return { title: t('choice.title') };
-  if (order.tickets.every(({ state }) => state !== 'valid'))
-    return order.tickets.some(isOnResale) ? { title: t('resale.title') } : undefined;
+  if (order.tickets.every(({ state }) => state !== 'valid')) return undefined;
   if (hasJustFailed(order)) return { title: t('change.failed') };
   const isSeason = order.tickets.some(({ id, season_ticket }) => season_ticket && justIssued(order).includes(id));
   return n ? { title: t('change.done'), more: t(isSeason ? 'change.done.season' : 'change.done.more') } : undefined;

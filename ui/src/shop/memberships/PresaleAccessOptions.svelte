@@ -16,12 +16,14 @@
     sale: Sale;
     /** Those that the visitor could join. */
     schemes: PricedScheme[];
+    /** The schemes whose members alone can book, if there is no public ticket. */
+    onlyFor?: string[];
     /** Absent where a membership cannot be bought with the tickets. */
     onjoin?: (scheme: string) => void;
     /** Says whether the code has a presale. */
     oncode: (code: string) => Promise<boolean>;
   };
-  let { sale, schemes, onjoin, oncode }: Props = $props();
+  let { sale, schemes, onlyFor = [], onjoin, oncode }: Props = $props();
   const id = $props.id();
   const presales = $derived(presalesOf(sale, now()));
   const showtime = $derived(sale.id.startsWith('pkg_') ? undefined : sale.id);
@@ -42,11 +44,11 @@
 {#if isJoined}<AlreadyJoinedNotice organization={sale.organization} {showtime} />{/if}
 {#each schemes as scheme (scheme.id)}
   {@const presale = presales.find((one) => one.scheme === scheme.id)}
-  {#if presale && !hasJoined(scheme.id)}
+  {#if (presale || onlyFor.includes(scheme.id)) && !hasJoined(scheme.id)}
     <section>
       <h3>{inLanguage(scheme.name)} · <MembershipPrice {scheme} /></h3>
       <MembershipBenefitList {scheme} />
-      {#if onjoin && hasBegun(presale.from, now())}
+      {#if onjoin && (presale ? hasBegun(presale.from, now()) : !presales.length)}
         <button class="button" class:main={!isJoined} type="button" onclick={() => onjoin(scheme.id)}>
           {t('members.presale.join')}
         </button>
@@ -78,7 +80,7 @@
     <span id="{id}-wrong" class:wrong role="status">{wrong}</span>
   </form>
 {/if}
-{#if !isJoined && presales.some(({ voucher }) => !voucher)}
+{#if !isJoined && (onlyFor.length || presales.some(({ voucher }) => !voucher))}
   <section>
     <h3>{t('members.presale.already')}</h3>
     <SignInLinkForm {showtime} />

@@ -9,6 +9,7 @@
   import { presaleOfCode } from '$domain/memberships/membership-api';
   import { hasJoinedFor } from '$domain/memberships/joined.svelte';
   import { hasBegun, presalesOf } from '$domain/memberships/presale-rules';
+  import { wayOf, wayTo } from '$domain/showtimes/sale-status';
   import type { SeatAccess } from './seat-page-parts';
   import PresaleTimetable from './PresaleTimetable.svelte';
   import PresaleAccessOptions from './PresaleAccessOptions.svelte';
@@ -17,7 +18,7 @@
   let { selection, access }: { selection: Selection; access: SeatAccess } = $props();
   const { showtime, hold, season } = $derived(selection);
   const zone = $derived(showtime.zone ?? 'UTC');
-  const presales = $derived(showtime.state === 'on_sale' ? presalesOf(showtime, now()) : []);
+  const presales = $derived(wayTo(showtime, now()) === 'later' ? presalesOf(showtime, now()) : []);
   const isWaiting = $derived(presales.length > 0 && !selection.isEarly);
   const joining = $derived(access.schemes.find(({ id }) => id === access.chosen.joining));
   const isJoined = $derived(hasJoinedFor(presales, access.schemes));
@@ -27,7 +28,7 @@
     if (!season) selection.house.offer(access.tiers);
     selection.typesChanged();
     dialog?.close();
-    if (selection.isEarly && !selection.lines.length) selection.atPlan = false;
+    if (wayOf(selection.status) === 'seats' && !selection.lines.length) selection.atPlan = false;
   }
 
   async function join(scheme: string): Promise<void> {
@@ -48,7 +49,14 @@
   }
 </script>
 
-{#if isWaiting}
+{#if selection.status === 'members_only'}
+  <div class="note warn" data-members-only>
+    <h2>{t('state.members')}</h2>
+    <button class="button main small" type="button" onclick={() => dialog?.showModal()}>
+      {t('members.only.ways')}
+    </button>
+  </div>
+{:else if isWaiting}
   <div class="note warn" data-presale>
     <h2>
       {#if access.from}<Filled text={t('members.presale.yours')} when={dayAndTime(access.from, zone)} />
@@ -98,16 +106,22 @@
     {#if one.free_companion}<p class="own">{t('members.presale.companion', values)}</p>{/if}
   {/each}
 {/if}
-{#if presales.length}
+{#if presales.length || selection.status === 'members_only'}
   <dialog class="sheet" bind:this={dialog} aria-labelledby="presale-title">
     <div class="stack">
       <div class="row head">
-        <h2 id="presale-title">{t('members.presale.title')}</h2>
+        <h2 id="presale-title">{t(presales.length ? 'members.presale.title' : 'state.members')}</h2>
         <button class="button quiet small" type="button" onclick={() => dialog?.close()}>
           {t('members.presale.close')}
         </button>
       </div>
-      <PresaleAccessOptions sale={showtime} schemes={access.schemes} onjoin={join} oncode={useCode} />
+      <PresaleAccessOptions
+        onlyFor={showtime.sale.schemes}
+        sale={showtime}
+        schemes={access.schemes}
+        onjoin={join}
+        oncode={useCode}
+      />
     </div>
   </dialog>
 {/if}

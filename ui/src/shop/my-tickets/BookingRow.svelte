@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { date, money, time } from '$lib/i18n/format';
+  import { date, lastDay, money, time } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import type { Booking } from './bookings';
   import { t } from 'texts:tickets';
@@ -21,7 +21,7 @@
     <p class="small dim">
       {#if change === 'postponed'}{t('find.originally')}{/if}
       {date(startsAt, zone, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' })},
-      <Exact text={time(startsAt, zone)} />
+      <Exact text={time(startsAt, zone)} />{lastDay({ runs_until: booking.runsUntil, zone })}
     </p>
     <!-- The no-break space keeps the row's height while the order loads. -->
     <p class="small">

@@ -8,7 +8,10 @@ import { currentItems, isOnResale, packageOf, packagesIn } from '$domain/orders/
 import type { Received } from './received-tickets';
 
 type Order = Schemas['Order'];
-export type Performance = Pick<Schemas['Showtime'], 'id' | 'state' | 'starts_at' | 'moved_from' | 'choice'>;
+export type Performance = Pick<
+  Schemas['Showtime'],
+  'id' | 'state' | 'starts_at' | 'runs_until' | 'moved_from' | 'choice'
+>;
 
 export type Booking = {
   key: string;
@@ -28,6 +31,8 @@ export type Booking = {
   hasChoice?: boolean;
   /** For a gift voucher, when it was ordered. */
   startsAt: string;
+  /** The end of a performance of several days. */
+  runsUntil?: string | null;
   zone: string;
   giftValue?: Schemas['Money'] | undefined;
   /** An order for extras or a donation alone. `startsAt` is when it was placed. */
@@ -98,7 +103,7 @@ function fromOrder(order: Order, token?: string): Booking[] {
     return [{ ...common, key: order.id, title, startsAt: order.placed_at, zone, isOther: true, status }];
   }
   const items = currentItems(order);
-  return items.map(({ showtime, title, starts_at: startsAt, zone }) => {
+  return items.map(({ showtime, title, starts_at: startsAt, runs_until: runsUntil, zone }) => {
     const all = order.tickets.filter((ticket) => ticket.showtime === showtime);
     const singles = all.filter(({ season_ticket }) => !season_ticket);
     const isInSeason = all.length ? !singles.length : items.every((item) => item.showtime !== showtime || item.package);
@@ -111,6 +116,7 @@ function fromOrder(order: Order, token?: string): Booking[] {
       showtime,
       title,
       startsAt,
+      runsUntil,
       zone,
       tickets,
       ...(isInSeason ? { isInSeason } : {}),
@@ -128,20 +134,20 @@ function fromReceived(received: Received): Booking {
 function withChange(booking: Booking, performances: Performance[]): Booking {
   const performance = performances.find(({ id }) => id === booking.showtime);
   if (!performance) return booking;
-  const { state, starts_at: startsAt, moved_from, choice } = performance;
+  const { state, starts_at: startsAt, runs_until: runsUntil, moved_from, choice } = performance;
   // The choice is the buyer's.
   const hasChoice = !!choice && !!booking.tickets && !booking.received;
   if (state === 'cancelled' || state === 'postponed') return { ...booking, startsAt, change: state, hasChoice };
-  return { ...booking, startsAt, change: moved_from ? 'moved' : undefined };
+  return { ...booking, startsAt, runsUntil, change: moved_from ? 'moved' : undefined };
 }
 
-function groupOf({ giftValue, isOther, startsAt, status, change, hasChoice }: Booking, now: number): Group {
+function groupOf({ giftValue, isOther, startsAt, runsUntil, status, change, hasChoice }: Booking, now: number): Group {
   if (hasChoice && change === 'cancelled') return 'upcoming';
   if (status === 'cancelled' || status === 'refunded' || status === 'donated' || change === 'cancelled') return 'past';
   if (change === 'postponed') return 'postponed';
   if (giftValue) return 'gifts';
   if (isOther) return 'other';
-  return Date.parse(startsAt) + UPCOMING_AFTER_START_MS > now ? 'upcoming' : 'past';
+  return Date.parse(runsUntil ?? startsAt) + UPCOMING_AFTER_START_MS > now ? 'upcoming' : 'past';
 }
 
 /**

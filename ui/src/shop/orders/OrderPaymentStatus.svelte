@@ -2,11 +2,9 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
-  import { allKept, isOffer, ofHold } from '$lib/api/kept';
-  import { now } from '$lib/api/now.svelte';
-  import type { Obstacle } from '$shop/basket/refill-obstacles';
+  import { allKept, ofHold, queued } from '$lib/api/kept';
   import type { BasketItem } from '$shop/basket/store.svelte';
-  import { list, localZone as ownZone, money, time } from '$lib/i18n/format';
+  import { dayAndTime, list, localZone as ownZone, money, time } from '$lib/i18n/format';
   import { t } from 'texts:order';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
@@ -17,8 +15,8 @@
   /** `again` is where the buyer can start over. */
   type Props = { open: OpenOrder; order: Schemas['Order']; zone: string; again: string };
   let { open, order, zone, again }: Props = $props();
-  /** A day ticket is still sold after its start. */
-  const ON_SALE_AFTER_START_MS = 24 * 3_600_000;
+  /** Cancelling and holding again take a moment, for which a turn in the queue must last. */
+  const MARGIN_MS = 15_000;
   const work = new Work();
   const { paying, onlyLines } = $derived(open);
   const payment = $derived(order.payments[0]);
@@ -27,7 +25,10 @@
 
   const isPending = $derived(order.state === 'pending');
   const hasEnded = $derived(order.state === 'failed' || order.state === 'cancelled');
-  const isConfirming = $derived(payment?.state === 'capturing' || payment?.state === 'captured');
+  const isConfirming = $derived(order.status === 'confirming');
+  const isDeclined = $derived(order.status === 'declined');
+  const offer = $derived(order.next?.offers[0]);
+  const offerText = $derived(offer && t('order.offer', { when: dayAndTime(offer.until, zone) }));
 
   async function cancelOrder(): Promise<void> {
     const request = { params: { path: { order: order.id } }, headers: open.headers, body: { reason: '' } as never };
@@ -35,18 +36,22 @@
   }
   const cancel = () => work.do(cancelOrder);
 
-  // The seats of an offer go to the next person on the waitlist, so they cannot be held again.
   // A renewal's seats need its code, which only the device that ordered them has.
   const canRefill = $derived(
-    !order.tickets.length &&
-      (!order.season_tickets?.some(({ renewal }) => renewal) ||
-        order.items.some(({ hold }) => ofHold(hold)?.renewal)) &&
-      order.items.some(({ starts_at }) => now() < Date.parse(starts_at) + ON_SALE_AFTER_START_MS) &&
-      !order.items.some(({ hold }) => isOffer(hold)),
+    !!order.next?.actions.includes('rebook') &&
+      (!order.season_tickets?.some(({ renewal }) => renewal) || order.items.some(({ hold }) => ofHold(hold)?.renewal)),
   );
   const basketLink = $derived(canRefill && `/basket?again=${order.id}`);
   let wantsBasket = $state(false);
-  let obstacles: Obstacle[] = $state.raw([]);
+  /** Only this browser knows whether it has a turn in the queue. */
+  const obstacles = $derived(
+    order.items.flatMap(({ hold, title, showtime }) => {
+      const reason = order.next?.obstacles.find((one) => one.hold === hold)?.reason;
+      const hasTurn = reason === 'queue' && (queued(showtime).until ?? 0) > Date.now() + MARGIN_MS;
+      return reason && !hasTurn ? { hold, title, reason } : [];
+    }),
+  );
+  let hasAskedToChange = $state(false);
   let rivals: BasketItem[] = $state.raw([]);
   let question: HTMLElement | undefined = $state();
   let ending: HTMLElement | undefined = $state();
@@ -59,7 +64,6 @@
       ? obstacles.length > 0
       : order.items.every(({ hold }) => obstacles.some((obstacle) => obstacle.hold === hold)),
   );
-  const loadChecks = () => import('$shop/basket/refill-obstacles');
 
   async function bringIntoView(part: () => HTMLElement | undefined): Promise<void> {
     await tick();
@@ -70,9 +74,18 @@
   /** `keeping` is the buyer's answer if the basket has other tickets for the same performance. */
   async function backToBasket(keeping?: 'order' | 'basket'): Promise<void> {
     await work.do(async () => {
-      const { obstaclesTo, releaseHold, rivalsOf } = await loadChecks();
-      obstacles = await obstaclesTo(order);
-      const others = rivalsOf(order);
+      const [{ itemFor, refreshBasket, releaseHold }] = await Promise.all([
+        import('$shop/basket/store.svelte'),
+        open.load(),
+      ]);
+      // It may have been paid in another tab, and cancelling would then refund it.
+      if (!canRefill) return;
+      hasAskedToChange = true;
+      refreshBasket();
+      // The basket has one hold for each performance, so these and the order's own cannot both be in it.
+      const others = [...new Set(order.items.map((item) => item.package ?? item.showtime))]
+        .flatMap((id) => itemFor(id) ?? [])
+        .filter(({ hold }) => !order.items.some((item) => item.hold === hold));
       rivals = isBlocked || keeping ? [] : others;
       if (isBlocked || rivals.length) return bringIntoView(() => question ?? ending);
       if (isPending) await cancelOrder();
@@ -82,14 +95,6 @@
   }
   const change = () => backToBasket();
 
-  let mayChange = $state(true);
-  /** The timer calls this before its warning, which must not suggest a change that would be refused. */
-  async function readBeforeWarning(): Promise<void> {
-    const checking = loadChecks().then(({ obstaclesTo }) => obstaclesTo(order));
-    const [found] = await Promise.all([checking.catch(() => []), open.load()]);
-    mayChange = !found.length;
-  }
-
   let wasPending = false;
   $effect(() => {
     wasPending ||= isPending;
@@ -98,11 +103,6 @@
   async function showEnding(): Promise<void> {
     rivals = [];
     if (wasPending) await bringIntoView(() => ending);
-    if (!canRefill) return;
-    // If this fails, the button stays, and asks again when it is pressed.
-    obstacles = await loadChecks()
-      .then(({ obstaclesTo }) => obstaclesTo(order))
-      .catch(() => []);
   }
   // The seats can be held again only once the order has let go of them.
   $effect(() => {
@@ -113,13 +113,13 @@
 {#snippet payLink()}
   {#if payment?.page}
     <a class="button main" href={payment.page}>
-      <span><Filled text={t(payment.declined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} /></span>
+      <span><Filled text={t(isDeclined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} /></span>
     </a>
   {/if}
 {/snippet}
 {#snippet warning(textId: string, close: () => void)}
-  {@const canChange = basketLink && mayChange}
-  <p id={textId}>{t('order.soon')} {canChange ? t('order.soon.change') : ''}</p>
+  {@const canChange = basketLink && !obstacles.length}
+  <p id={textId}>{offerText ?? t('order.soon')} {canChange ? t('order.soon.change') : ''}</p>
   <div class="row">
     {@render payLink()}
     {#if canChange}
@@ -133,11 +133,11 @@
 
 {#if isPending && order.items.length && !order.transfer && !isConfirming && !open.keptAt && payment?.pays_until}
   {#await import('./PaymentTimer.svelte') then { default: PayTimer }}
-    <PayTimer {order} until={payment.pays_until} load={readBeforeWarning} {warning} />
+    <PayTimer {order} until={payment.pays_until} load={() => open.load()} {warning} />
   {:catch}{/await}
 {/if}
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
-{#if isPending && isBlocked && !isConfirming}
+{#if isPending && isBlocked && hasAskedToChange && !isConfirming}
   <div class="note warn seen" role="alert" tabindex="-1" bind:this={question}>
     <h2>{t('order.unchanged')}</h2>
     <p>{reasons} {t('order.unchanged.more')}</p>
@@ -169,18 +169,19 @@
     onchange={basketLink ? change : undefined}
   />
 {:else if order.state === 'pending'}
-  <div class="note {payment?.declined ? 'bad' : 'warn'}" role="status">
+  <div class="note {isDeclined ? 'bad' : 'warn'}" role="status">
     {#if isConfirming}
       <p>
         {ofGift?.tell('gift.confirming') ?? onlyLines?.t('lines.order.confirming') ?? t('order.confirming.more')}
       </p>
     {:else if payment?.page}
       <p>
-        {payment.declined
+        {isDeclined
           ? t('order.declined.more')
           : (ofGift?.tell('gift.unpaid') ?? onlyLines?.t('lines.order.unpaid') ?? t('order.unpaid.more'))}
         {#if payment.pays_until}<Filled text={t('order.until')} time={time(payment.pays_until, ownZone)} />{/if}
       </p>
+      {#if offerText}<p>{offerText}</p>{/if}
       {#if order.buyer.email}<p>{t('order.unpaid.email', { email: order.buyer.email })}</p>{/if}
       <p class="row">
         {@render payLink()}
@@ -201,19 +202,21 @@
   {@const offersRefill = basketLink && !renewal && !isBlocked}
   <div class="seen" tabindex="-1" data-ending bind:this={ending}>
     <p role="alert">
-      {#if order.history.some(({ step }) => step === 'lapsed') && !order.transfer}<strong>
+      {#if order.status === 'timed_out'}<strong>
           {t('order.lapsed')}.
         </strong>{/if}
-      {onlyLines?.t('lines.order.ended') ?? paying?.endOf(order) ?? t(more)}
+      {#if offerText}{t(order.payments[0]?.method === 'transfer' ? 'order.offer.transfer' : 'order.offer.ended')}
+        {offerText}
+      {:else}{onlyLines?.t('lines.order.ended') ?? paying?.endOf(order) ?? t(more)}{/if}
       {reasons}
     </p>
     {#if !onlyLines}<p class="row">
         {#if offersRefill}
           <button class="button main" type="button" disabled={work.busy} onclick={change}>{t('order.refill')}</button>
         {/if}
-        <a class="button" class:main={!offersRefill} href={renewal ? renewalLink(renewal.code) : again}>
-          {t(renewal ? 'back.renewal' : 'choose.again')}
-        </a>
+        {#if !offer}<a class="button" class:main={!offersRefill} href={renewal ? renewalLink(renewal.code) : again}>
+            {t(renewal ? 'back.renewal' : 'choose.again')}
+          </a>{/if}
       </p>{/if}
   </div>
 {/if}

@@ -15,7 +15,9 @@
   const heading = $derived.by(() => {
     if (open.lines && order.refunds.every(({ donated }) => donated)) return open.lines.t('lines.donation');
     if (paying?.isOnlyDeducted(order)) return paying.tell('heading.deducted');
-    return paying?.isOnlyCredited(order.refunds) ? paying.tell('heading.credit') : t('refunds');
+    return paying?.isOnlyCredited(order.refunds) && order.status !== 'returned_to_voucher'
+      ? paying.tell('heading.credit')
+      : t('refunds');
   });
 
   function reasonOf({ exchange, resale, tickets, lines }: Refund): string {

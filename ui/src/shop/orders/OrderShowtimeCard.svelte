@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Schemas } from '$lib/api/client';
-  import { date, time } from '$lib/i18n/format';
+  import { date, lastDay, time } from '$lib/i18n/format';
   import { t } from 'texts:order';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
@@ -55,7 +55,9 @@
       <div>
         {#if href}<h3><a {href}>{event?.title}</a></h3>{:else if !open.ticketId}<h2>{event?.title}</h2>{/if}
         <p class="small">
-          <strong>{date(showtime.starts_at, zone, DAY)}, <Exact text={time(showtime.starts_at, zone)} /></strong>
+          <strong>
+            {date(showtime.starts_at, zone, DAY)}, <Exact text={time(showtime.starts_at, zone)} />{lastDay(showtime)}
+          </strong>
           {#if venue}<br />{venue.name}{/if}
           {#if showtime.doors_at}<br /><Filled text={t('doors.open')} time={time(showtime.doors_at, zone)} />{/if}
         </p>
@@ -68,7 +70,10 @@
           <summary>{t('order.tickets.all', { n: tickets.length })}</summary>
           {#if isUnfolded}<TicketCodeCarousel {open} {showtime} tickets={sorted} />{/if}
         </details>
-      {:else}<TicketCodeCarousel {open} {showtime} tickets={sorted} />{/if}
+      {:else}
+        <!-- After a transfer it starts again, at a code that works. -->
+        {#key sorted.filter(hasCode).length}<TicketCodeCarousel {open} {showtime} tickets={sorted} />{/key}
+      {/if}
     </div>
   </div>
   {@render children?.()}

@@ -46,6 +46,8 @@
   async function showPassed(ticket: string, changed?: Order): Promise<void> {
     open.dropCode(ticket);
     if (changed) await open.show(changed);
+    // What can be exchanged or resold has changed too.
+    await open.load();
   }
 </script>
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { asAddress } from '$lib/api/pictures';
-  import { day, time } from '$lib/i18n/format';
+  import { day, lastDay, time } from '$lib/i18n/format';
   import { t } from 'texts:order';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
@@ -37,7 +37,7 @@
     <p class="printed">
       {open.events[ticket.event]?.title}, {day(showtime.starts_at, zone)}, <Exact
         text={time(showtime.starts_at, zone)}
-      />
+      />{lastDay(showtime)}
     </p>
     {#if ticket.state !== 'valid'}
       <span class="tag warn">{t(ticket.exchanged ? 'ticket.exchanged' : 'ticket.void')}</span>

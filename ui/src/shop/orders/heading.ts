@@ -2,14 +2,8 @@
 import type { Schemas } from '$lib/api/client';
 import { now } from '$lib/api/now.svelte';
 import { t } from 'texts:order';
-import { isDonated } from '$domain/order-lines/lines';
+import { orderStatusText } from '$domain/orders/status';
 import type { OpenOrder } from './open-order.svelte';
-
-function whilePending(payment: Schemas['OrderPayment'] | undefined): string {
-  if (payment?.state === 'capturing' || payment?.state === 'captured') return t('order.confirming');
-  if (payment?.declined) return t('order.declined');
-  return t(payment?.state === 'lapsing' || payment?.state === 'voiding' ? 'order.lapsed' : 'order.unpaid');
-}
 
 /** For so long after its payment, an order is greeted as new. */
 const NEW_MS = 3_600_000;
@@ -30,23 +24,14 @@ export function isEmailCheckDue(order: Schemas['Order'], readAt: number, at: num
   return mayChange && isJustPaid(order, at) && at - readAt >= Math.max(CHECK_AFTER_MS, ageWhenRead / 2);
 }
 
-/** `headline` is what an exchange or a choice has to say. */
-export function headingOf(
-  { order, paying, usable, lines, onlyLines, season, seasonTickets }: OpenOrder,
-  headline: string | undefined,
-): string {
-  if (!order) return t('order');
-  if (order.refunds.some(({ state }) => state === 'failed')) return t('order.refund_failed');
-  if (headline) return headline;
-  if (order.state === 'partly_refunded' && usable.length && !order.unpaid) return t('order.tickets.yours');
-  if (lines && !usable.length && isDonated(order)) return lines.t('lines.donated.thanks');
-  if (season && !usable.length && seasonTickets.length && season.hasEnded(seasonTickets))
-    return season.t('season.ended.title');
-  if (onlyLines && order.state === 'paid') return onlyLines.t('lines.order.paid');
-  const ofPayment = paying?.headingOf(order);
-  if (ofPayment) return ofPayment;
-  if (order.state === 'pending') return whilePending(order.payments[0]);
-  if (order.state === 'paid' && !isJustPaid(order)) return t('order.tickets.yours');
-  const isLate = order.state === 'failed' && order.history.some(({ step }) => step === 'lapsed');
-  return t(isLate ? 'order.late' : (`order.${order.state}` as 'order.paid'));
+/** `headline` is what an exchange or a choice has to say. An order without tickets is called by what it has instead. */
+export function headingOf({ order, paying, onlyLines }: OpenOrder, headline: string | undefined): string {
+  // An order that was stored for use offline may be older than its status.
+  if (!order?.status) return t('order');
+  const { status } = order;
+  if (headline && status !== 'refund_failed') return headline;
+  if (status === 'booked' && onlyLines) return onlyLines.t('lines.order.paid');
+  if (status === 'booked' && !order.gift && (order.state !== 'paid' || !isJustPaid(order)))
+    return t('order.tickets.yours');
+  return paying?.headingOf(order) ?? orderStatusText(status);
 }

@@ -5,7 +5,7 @@ import { now } from '$lib/api/now.svelte';
 import { codeOf } from '$lib/api/pictures';
 import { lostReason, type Problem, problemOf, read } from '$lib/api/problem';
 import { previewRefundAmount } from '$lib/api/refunds.svelte';
-import { dayShort, time } from '$lib/i18n/format';
+import { dayShort, lastDay, time } from '$lib/i18n/format';
 import { hasOnlyLines, lineName, linesOf, showsLines } from '$domain/order-lines/lines';
 import { Offers } from '$shop/order-lines/offers.svelte';
 import { brandOf, inLanguage } from '$lib/components/brand.svelte';
@@ -157,7 +157,7 @@ export class OpenOrder {
   titleOf(showtime: Showtime | undefined): string {
     if (!showtime) return '';
     const [at, zone] = [showtime.starts_at, showtime.zone ?? 'UTC'];
-    return `${this.events[showtime.event]?.title ?? ''}, ${dayShort(at, zone)}, ${time(at, zone)}`;
+    return `${this.events[showtime.event]?.title ?? ''}, ${dayShort(at, zone)}, ${time(at, zone)}${lastDay(showtime)}`;
   }
 
   /** Tells a ticket from the others for its performance. */
@@ -365,6 +365,9 @@ export class OpenOrder {
     }
     for (const { hold, showtime, title, starts_at: startsAt, zone } of items.filter((item) => !item.package)) {
       if (!this.items.some((item) => item.hold === hold)) forget(hold);
+      // The hold of a waitlist offer outlasts an order that has ended, and may be in the basket again.
+      else if (whole.next?.offers.some((offer) => offer.hold === hold) && whole.state !== 'pending' && ofHold(hold))
+        continue;
       else if (!ofHold(hold)?.order) keep({ hold, token, showtime, title, startsAt, zone, order, organization });
     }
     if (hasOnlyLines(whole) && !whole.adds_to && !ofOrder(order)) {

@@ -9,7 +9,7 @@
   import { MoreThanSeats } from '$shop/basket/line-offers.svelte';
   import OffersAndCheckout from '$shop/basket/OffersAndCheckout.svelte';
   import BasketShowtimeCard from '$shop/basket/BasketShowtimeCard.svelte';
-  import { adoptFromLink, basketItems, substitute } from '$shop/basket/store.svelte';
+  import { adoptFromLink, basketItems, substitute, unpaidItems } from '$shop/basket/store.svelte';
   import BasketTimer from '$shop/basket/BasketTimer.svelte';
   import { isEmpty, WANTED } from '$shop/basket/wanted-lines.svelte';
   import { t } from 'texts:basket';
@@ -139,6 +139,11 @@
         {#if contents.hasDeadLink}<p class="note warn">{t('basket.dead')}</p>{/if}
         {#if lines.some(({ item }) => item.hold === substitute.hold)}
           <p class="note warn" role="status">{t('basket.substitute')}</p>
+        {/if}
+        {#if unpaidItems().length || new Set(active.map(({ item }) => item.showtime)).size < active.length}
+          {#await import('$shop/basket/BasketDuplicateNotice.svelte') then { default: Duplicates }}
+            <Duplicates {contents} lines={active} />
+          {:catch}{/await}
         {/if}
         {#each lines as line (line)}<BasketShowtimeCard {line} {contents} />{/each}
         {#if elsewhere.length}

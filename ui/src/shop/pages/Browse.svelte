@@ -2,8 +2,9 @@
 <script lang="ts">
   import { client, given, meta, type Schemas } from '$lib/api/client';
   import { now } from '$lib/api/now.svelte';
+  import { isOpen, saleTag } from '$domain/showtimes/sale-status';
   import { type Problem, problemOf } from '$lib/api/problem';
-  import { date, dayAndTime, dayKey, dayShort, money, time } from '$lib/i18n/format';
+  import { date, dayAndTime, dayKey, dayShort, lastDay, money, time } from '$lib/i18n/format';
   import { language, say, sayIf } from '$lib/i18n/words.svelte';
   import { brand, home } from '$lib/components/brand.svelte';
   import Combobox from '$lib/components/Combobox.svelte';
@@ -62,6 +63,9 @@
       if (found.next_cursor && result.items.length < history.state?.shown) return load(search, found.next_cursor);
     } catch (error) {
       if (asked !== search) return;
+      // A link with a filter that means nothing still shows the programme.
+      const unknown = problemOf(error).errors?.[0]?.pointer ?? '';
+      if (search.has(unknown)) return set({ [unknown]: '' }, true);
       problem = problemOf(error);
     }
     busy = false;
@@ -75,11 +79,11 @@
   }
 
   /** Sets parts of the address; empty ones leave it. */
-  function set(parts: Record<string, string>): void {
+  function set(parts: Record<string, string>, replace = false): void {
     const next = new URLSearchParams(query);
     for (const [name, value] of Object.entries(parts)) value ? next.set(name, value) : next.delete(name);
     const text = next.toString();
-    go(text ? `/?${text}` : '/');
+    go(text ? `/?${text}` : '/', replace);
   }
   const toggle = (name: string, value: string) => set({ [name]: get(name) === value ? '' : value });
   const soon = $derived(shortcuts(now()));
@@ -97,7 +101,8 @@
   const pathOf = (event: Schemas['FoundEvent']) => event.path ?? `/e/${event.id}`;
   /** After a search by date, the event's page offers the date that its card shows. */
   const dateQuery = ({ next_showtime: next }: Schemas['FoundEvent']) => (next && get('from') ? `?date=${dayKey(next.starts_at, next.zone)}` : '');
-  const shortage = ({ tickets }: Schemas['FoundEvent']) => tickets && tickets.status !== 'available' && say(tickets.status === 'few' ? 'state.last' : 'state.soldout');
+  /** Why its best date cannot be booked, or else that few tickets are left over all dates. */
+  const shortage = ({ tickets, next_showtime: next }: Schemas['FoundEvent']) => (next && !isOpen(next, now()) ? saleTag(next, now()).word : tickets?.status === 'few' && say('state.last'));
   const categoryName = (name: string) => sayIf(`category.${name}`) ?? name.charAt(0).toUpperCase() + name.slice(1);
 
   /** A programme of several organizations has no profile that says so, and asks once its events are shown. */
@@ -119,8 +124,8 @@
       <div class="hero-text">
         <h2 class="title show-title" style:--letters={letters(lead.title.map(({ text }) => text).join(''))}><a href={pathOf(lead)}>{@render pieces(lead.title)}</a></h2>
         <p class="say">{@render summary(lead)}</p>
-        {#if next}<p><strong><Exact text={lead.timed_entry ? date(next.starts_at, next.zone, { weekday: 'long', day: 'numeric', month: 'long' }) : dayAndTime(next.starts_at, next.zone)} /></strong>{@render dates(lead)}<br />{@render where(lead)}{#if shortage(lead)}&nbsp;· {shortage(lead)}{/if}</p>{/if}
-        <span class="button main" aria-hidden="true">{say(lead.tickets && lead.tickets.status !== 'sold_out' ? 'tickets.book' : 'next.details')}</span>
+        {#if next}<p><strong><Exact text={lead.timed_entry ? date(next.starts_at, next.zone, { weekday: 'long', day: 'numeric', month: 'long' }) : dayAndTime(next.starts_at, next.zone) + lastDay(next)} /></strong>{@render dates(lead)}<br />{@render where(lead)}{#if shortage(lead)}&nbsp;· {shortage(lead)}{/if}</p>{/if}
+        <span class="button main" aria-hidden="true">{say(next && isOpen(next, now()) ? 'tickets.book' : 'next.details')}</span>
       </div>
     </article>
   </section>
@@ -169,7 +174,7 @@
               <div>
                 <h2 class="title"><a href={pathOf(event) + dateQuery(event)}>{@render pieces(event.title)}</a></h2>
                 {#if colors}<p>{@render summary(event)}</p>{/if}
-                {#if next}<p class="when">{dayShort(next.starts_at, next.zone)}{#if !event.timed_entry}, <Exact text={time(next.starts_at, next.zone)} />{/if}{@render dates(event)}</p>{/if}
+                {#if next}<p class="when">{dayShort(next.starts_at, next.zone)}{#if !event.timed_entry}, <Exact text={time(next.starts_at, next.zone)} />{lastDay(next)}{/if}{@render dates(event)}</p>{/if}
                 <p class="dim">{@render where(event)}</p>
                 {#if shortage(event)}<p><span class="tag warn">{shortage(event)}</span></p>{/if}
                 {#if get('q')}<p class="dim">{@render summary(event)}</p>{/if}
@@ -198,9 +203,9 @@
 {#snippet dates({ showtimes_total: n, timed_entry }: Schemas['FoundEvent'])}
   {#if timed_entry || n > 1}{@render dot()}<span class="fact">{timed_entry ? say('browse.timed') : say('showtimes.n', { n })}</span>{/if}
 {/snippet}
-{#snippet where({ next_showtime: next }: Schemas['FoundEvent'])}
+{#snippet where({ next_showtime: next, tickets }: Schemas['FoundEvent'])}
   {@const place = common?.venue ? '' : [next?.venue_name, !common?.city && next?.city].filter(Boolean).join(', ')}
-  {@const price = next?.tickets.price_from}
+  {@const price = tickets?.price_from}
   {place}{#if price}
     {#if place}{@render dot()}{/if}<span class="fact"><Filled text={say(price.amount ? 'price.from' : 'price.free')} price={money(price, true)} /></span>
   {/if}

@@ -6,7 +6,7 @@
   import { now } from '$lib/api/now.svelte';
   import { type Problem, problemOf } from '$lib/api/problem';
   import { waitingFor } from '$lib/api/waitlist';
-  import { date, day, dayKey, languageName, money, time, yourTime } from '$lib/i18n/format';
+  import { date, day, dayKey, languageName, lastDay, money, time, yourTime } from '$lib/i18n/format';
   import { language } from '$lib/i18n/words.svelte';
   import { mayBeMember } from '$domain/memberships/proof';
   import { addressLine } from '$lib/components/postal-address';
@@ -27,10 +27,9 @@
   import { here, rename, routeOf } from '$lib/navigation/router.svelte';
   import { directions } from '$shop/showtimes/directions';
   import { letters } from '$shop/showtimes/letters';
-  import { PaymentMethod } from '$domain/showtimes/payment-method.svelte';
-  import * as sale from '$domain/showtimes/sale';
+  import { lowest, zone } from '$domain/showtimes/sale';
+  import { lateSaleText, saleTag, statusAt, upcoming, wayTo } from '$domain/showtimes/sale-status';
   import { asDay, dayOf, type Days, readDates } from '$domain/showtimes/slots';
-  import { isBoxOfficeOnly, stateOnline } from '$domain/showtimes/transfer-cut-off';
   import { reminder } from './calendar';
   import { inAddress, keepInAddress } from '$shop/events/url-state';
   import { runningTime } from '$shop/events/length';
@@ -55,17 +54,13 @@
   let copied = $state(false);
   /** Staff look how it will be. */
   let preview: typeof import('$domain/showtimes/preview') | undefined = $state.raw();
-  const payment = new PaymentMethod();
-  const { cutOffDays } = $derived(payment);
-  const { lowest, opening, zone } = sale;
-  const opensIn = (s: Showtime) => sale.opensIn(s, now());
-  const buyable = (s: Showtime) => sale.buyable(s, now());
-  const hasTickets = (s: Showtime) => buyable(s) && !sale.isSoldOut(s);
+  const opensIn = (s: Showtime) => (wayTo(s, now()) === 'later' ? Date.parse(s.sale.opens_at ?? '') - now() : 0);
   /** The day that the page was opened with. */
   const wantedDay = asDay(inAddress('date'));
   /** The times of entry on the day that was chosen since. */
   let chosenSlots: Showtime[] = $state.raw([]);
-  const coming = $derived(sale.upcoming(showtimes, now()));
+  const coming = $derived(upcoming(showtimes, now()));
+  const unpayable = $derived(coming.find((s) => statusAt(s.sale, now()) === 'box_office'));
 
   async function load(): Promise<void> {
     problem = undefined;
@@ -87,7 +82,6 @@
       if (routeOf(here.path).id !== id) return;
       event = shown;
       void wear(of.organization);
-      void payment.load(of.organization);
       if (!preview && of.path && here.path !== of.path) rename(of.path + here.query + here.hash);
       keepInAddress(id, {});
     } catch (error) {
@@ -98,7 +92,7 @@
 
   /** Has the visitor's calendar say when sales begin. */
   function remind(s: Showtime, from: string): void {
-    const text = reminder({ name: `sale-${s.id}`, title: `${event?.title}: ${opening(s, from)}`, at: from, url: `${location.origin}/s/${s.id}` }, new Date().toISOString());
+    const text = reminder({ name: `sale-${s.id}`, title: `${event?.title}: ${saleTag(s, now()).word}`, at: from, url: `${location.origin}/s/${s.id}` }, new Date().toISOString());
     download(new Blob([text], { type: 'text/calendar' }), 'sale.ics');
   }
 
@@ -112,7 +106,7 @@
   }
 
   /** The minutes until sales begin, shortly before. */
-  const countdown = (s: Showtime) => (s.state !== 'cancelled' && s.state !== 'postponed' && opensIn(s) > 0 && opensIn(s) < COUNTED_DOWN_MS ? minutes(opensIn(s)) : '');
+  const countdown = (s: Showtime) => (opensIn(s) > 0 && opensIn(s) < COUNTED_DOWN_MS ? minutes(opensIn(s)) : '');
   const memberTiers: Record<string, Tier[]> = $state({});
   /** If this fails, the usual prices stay. */
   function readMemberTiers(s: Showtime): void {
@@ -149,7 +143,7 @@
       <div class="hero-text">
         <h1 class="show-title" style:--letters={letters(event.title)}>{event.title}</h1>
         {#if summary}<p class="say" class:long={summary.length > SHORT_SUMMARY_MAX}>{summary}</p>{/if}
-        {#if chosenSlots[0]}<NextDate coming={chosenSlots} wantedDay={dayOf(chosenSlots[0])} {cutOffDays} />{:else}<NextDate {coming} {wantedDay} {cutOffDays} />{/if}
+        {#if chosenSlots[0]}<NextDate coming={chosenSlots} wantedDay={dayOf(chosenSlots[0])} />{:else}<NextDate {coming} {wantedDay} />{/if}
         <p class="small hero-facts"><strong>{houses.map(({ name, city }) => (city ? `${name}, ${city}` : name)).join(' · ')}</strong><br />{facts.join(' · ')}</p>
       </div>
     </div>
@@ -157,8 +151,8 @@
 
   <div class="wrap columns">
     <section id="showtimes" tabindex="-1" aria-label={say('showtimes')}>
-      {#if coming.some((s) => (payment.isMissing ? sale.costsMoney(s) : isBoxOfficeOnly(s, now(), cutOffDays)))}
-        {#await import('$shop/showtimes/UnpayableNotice.svelte') then { default: Unpayable }}<Unpayable days={cutOffDays} />{/await}
+      {#if unpayable}
+        {#await import('$shop/showtimes/UnpayableNotice.svelte') then { default: Unpayable }}<Unpayable days={unpayable.sale.transfer_days ?? 0} />{/await}
       {/if}
       {#if coming.length > 3 && !week}
         <div class="chips" role="group" aria-label={say('view')}>
@@ -172,7 +166,7 @@
       {:else if week}
         <Slots event={id} loaded={week} onslots={(slots) => (chosenSlots = slots)} />
       {:else if asMonth && coming.length > 3}
-        <Month showtimes={coming} buyable={hasTickets} {lowest} wanted={inAddress('month') || wantedDay?.slice(0, 7)} onmonth={(month) => keepInAddress(id, { month })} />
+        <Month showtimes={coming} wanted={inAddress('month') || wantedDay?.slice(0, 7)} onmonth={(month) => keepInAddress(id, { month })} />
       {:else}
         {#each months as [month, dates] (month)}
           <h2>{date(`${month}-15T12:00:00Z`, 'UTC', { month: 'long', ...(month.startsWith(thisYear) ? {} : { year: 'numeric' }) })}</h2>
@@ -202,35 +196,37 @@
 {/if}
 
 {#snippet showtime(s: Showtime)}
-  {@const state = stateOnline(s, now(), cutOffDays)}
+  {@const state = saleTag(s, now())}
   {@const left = countdown(s)}
   {@const price = lowest(s)}
-  {@const sells = hasTickets(s)}
+  {@const way = wayTo(s, now())}
+  {@const sells = way === 'seats'}
   <li class="showtime" class:sells>
     <span class="day">{date(s.starts_at, zone(s), { day: 'numeric' }).replace(/\D/g, '')}</span>
     <div class="about">
-      <strong class="when">{date(s.starts_at, zone(s), { weekday: 'long' })}, <Exact text={time(s.starts_at, zone(s))} /></strong>
+      <strong class="when">{date(s.starts_at, zone(s), { weekday: 'long' })}, <Exact text={time(s.starts_at, zone(s))} />{lastDay(s)}</strong>
       <div class="small dim more">
         {#if price && sells}
           <details ontoggle={() => readMemberTiers(s)}><summary><span><Filled text={say(price.amount ? 'price.from' : 'price.free')} price={money(price, true)} /></span></summary>
             <ul class="plain">{#each pricesOf(s) as [name, { total, usual }], n (n)}<li><span>{name}</span><span class="num"><Usual price={usual && money(usual.total)} /> <Exact text={money(total)} /></span></li>{/each}</ul></details>
         {/if}
         {#if state.word}<span class={state.kind} class:tag={state.kind !== 'ok'}>{state.word}{#if left}{' '}(<Exact text={left} />){/if}</span>{/if}
+        {#if sells && lateSaleText(s)}<span>{lateSaleText(s)}</span>{/if}
         {#if houses.length > 1 && place(s)}<span>{place(s)?.name}</span>{/if}
       </div>
       {#if s.moved_from}<div class="small">{say('moved', { from: day(s.moved_from, zone(s)) })}</div>{/if}
       {#if s.reason}<div class="small">{s.reason}</div>{/if}
     </div>
-    {#if s.queue && (sells || (s.state === 'on_sale' && opensIn(s) > 0))}<a class="button small" class:main={sells || opensIn(s) < COUNTED_DOWN_MS} href="/q/{s.id}" aria-label="{say('queue.join')}, {day(s.starts_at, zone(s))}">{say('queue.join')}</a>{/if}
+    {#if s.queue && (sells || way === 'later')}<a class="button small" class:main={sells || opensIn(s) < COUNTED_DOWN_MS} href="/q/{s.id}" aria-label="{say('queue.join')}, {day(s.starts_at, zone(s))}">{say('queue.join')}</a>{/if}
     {#if sells && s.queue}
       <!-- The queue leads to the seats. -->
     {:else if sells}<a class="button small go" href="/s/{s.id}" aria-label="{say('choose.seats')}, {day(s.starts_at, zone(s))}"><span>{say('choose.seats')}</span><svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M5 12h14m-6-6 6 6-6 6" /></svg></a>
-    {:else if buyable(s)}
+    {:else if way === 'waitlist'}
       <WaitlistLink showtime={s} quiet />
       <!-- Seats that need a code may be left. -->
       {#if !waitingFor(s).open || !waitingFor(s).sold_out}<a class="button quiet small" href="/s/{s.id}">{say('look')}</a>{/if}
-    {:else if s.state === 'on_sale' && s.on_sale_from && opensIn(s) > 0}
-      {@const from = s.on_sale_from}
+    {:else if way === 'later' && s.sale.opens_at}
+      {@const from = s.sale.opens_at}
       <span class="row">{#await import('$shop/sale-alerts/SaleAlert.svelte') then { default: SaleAlert }}<SaleAlert showtime={s} {from} />{:catch}{/await}
         <button class="button quiet small" type="button" onclick={() => remind(s, from)}>{say('calendar')}</button></span>
       {#if s.presales?.length}{#await import('$shop/memberships/PresaleNotice.svelte') then { default: Presale }}<Presale sale={s} zone={zone(s)} />{:catch}{/await}{/if}{/if}

@@ -119,7 +119,9 @@
 {#if problem}
   <div class="wrap unknown">
     {#if ticketId && problem.status === 409}
-      {#await import('$shop/ticket-transfers/Over.svelte') then { default: Over }}<Over />{/await}
+      {#await import('$shop/ticket-transfers/Over.svelte') then { default: Over }}<Over
+          isTakenBack={problem.reason === 'ticket-taken-back'}
+        />{/await}
     {:else if lost}
       {#await import('$shop/orders/LostOrderNotice.svelte') then { default: LostOrder }}
         <LostOrder reason={lost} organization={problem.organization} />
@@ -182,7 +184,7 @@
       </h1>
       {#if order && !ticketId}
         {#if headline?.more}<p class="say">{headline.more}</p>
-        {:else if order.state === 'paid' && !headline}
+        {:else if order.status === 'booked' && order.state === 'paid' && !headline}
           <p class="say">
             {#if isJustPaid(order)}
               {@const isLate = order.email_delayed && hasMailServer()}

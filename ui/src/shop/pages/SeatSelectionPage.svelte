@@ -9,7 +9,7 @@
   import { type Problem, problemOf } from '$lib/api/problem';
   import { askWhetherItSells } from '$lib/api/sells.svelte';
   import { type Hold, itemFor, joiningAt } from '$shop/basket/store.svelte';
-  import { day, dayShort, time, yourTime } from '$lib/i18n/format';
+  import { day, dayShort, lastDay, time, yourTime } from '$lib/i18n/format';
   import { t } from 'texts:base';
   import { mayBeMember } from '$domain/memberships/proof';
   import { wear } from '$lib/components/brand.svelte';
@@ -22,6 +22,7 @@
   import { House } from '$domain/seat-map/house';
   import type SeatMap from '$domain/seat-map/SeatMap.svelte';
   import { tiersOf } from '$domain/seat-map/tiers';
+  import { statusAt, wayOf } from '$domain/showtimes/sale-status';
   import type { SeasonSale } from '$shop/subscriptions/sale.svelte';
   import { eventLink } from '$shop/events/url-state';
   import type List from '$shop/seat-picker/PlaceListView.svelte';
@@ -67,9 +68,10 @@
   });
 
   async function loadAccess(showtime: Schemas['Showtime'], hold: Hold | undefined) {
-    const isBeforeSale = Date.parse(showtime.on_sale_from ?? '') > now();
+    const status = statusAt(showtime.sale, now());
     const hasBenefits = !isSeason && (mayBeMember() || joiningAt(showtime.organization));
-    if (!hasBenefits && !(isBeforeSale && showtime.presales?.length)) return undefined;
+    const hasPresale = wayOf(status) === 'later' && showtime.presales?.length;
+    if (!hasBenefits && !hasPresale && status !== 'members_only') return undefined;
     const access = new (await import('$shop/memberships/seat-page-parts')).SeatAccess(showtime, hold);
     await access.load();
     return access;
@@ -177,7 +179,7 @@
         <h1>{event?.title}</h1>
         <p>
           {#if season}{season.dates}{:else}
-            {dayShort(start, zone)}, <Exact text={time(start, zone)} />
+            {dayShort(start, zone)}, <Exact text={time(start, zone)} />{lastDay(selection?.showtime ?? {})}
             {#if local}({t('your.time', { time: local })}){/if}{/if}
           {#if venue}<span class="venue">· {venue}</span>{/if}
         </p>

@@ -1,6 +1,5 @@
 //! What the page of an order loads if a bank transfer or a gift voucher has a part in it.
 import type { Schemas } from '$lib/api/client';
-import { cancelledState, isOnlyCredited } from '$domain/payments/cancellation';
 import { tell } from './words';
 
 export { default as Awaited } from './Awaited.svelte';
@@ -21,13 +20,9 @@ const byTransfer = (order: Schemas['Order']): boolean => order.payments[0]?.meth
 
 /** The page's heading, where it is not that of tickets paid by card. */
 export function headingOf(order: Schemas['Order']): string | undefined {
-  if (order.state === 'pending' && order.transfer) return tell(order.items.length ? 'awaited.title' : 'awaited.title.gift');
-  if (order.state === 'failed' && byTransfer(order)) return tell('missed');
-  const cancelled = cancelledState(order);
-  if (cancelled) return tell(`heading.${cancelled}`);
-  const isRefunded = order.state === 'refunded' || order.state === 'partly_refunded';
-  if (isRefunded && isOnlyCredited(order.refunds.filter(({ exchange }) => !exchange))) return tell(order.credit_withheld ? 'heading.credit' : 'heading.credited');
-  return order.state === 'paid' && order.gift ? tell(order.credit_withheld ? 'heading.gift' : 'gift.paid') : undefined;
+  if (order.status === 'awaiting_transfer' && !order.items.length) return tell('awaited.title.gift');
+  if (order.status === 'credited' && order.credit_withheld) return tell('heading.credit');
+  return order.status === 'booked' && order.gift ? tell(order.credit_withheld ? 'heading.gift' : 'gift.paid') : undefined;
 }
 
 /** The same for what is said of an order that failed or was cancelled. */

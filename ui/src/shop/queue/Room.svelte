@@ -5,7 +5,7 @@
   import { queued } from '$lib/api/kept';
   import { now } from '$lib/api/now.svelte';
   import { itemFor } from '$shop/basket/store.svelte';
-  import { date, money, time } from '$lib/i18n/format';
+  import { date, lastDay, money, time } from '$lib/i18n/format';
   import { language, say } from '$lib/i18n/words.svelte';
   import type { Access } from '$shop/memberships/access.svelte';
   import Exact from '$lib/components/Exact.svelte';
@@ -123,7 +123,7 @@
       {:else if stage === 'lapsed'}<button class="button" class:main={!held} type="button" disabled={place.isProving} onclick={() => place.join().catch(() => undefined)}>{tell('room.again')}</button>
       {:else if stage === 'sold_out' && showtime.waitlist.open}<a class="button" class:main={!held} href="/w/{id}">{tell('room.waitlist')}</a>{/if}
       {#if stage === 'sold_out' || stage === 'closed'}<a href="/e/{event.id}">{say('back.event')}</a>{/if}
-      <p class="small"><strong>{event.title}</strong><br />{date(showtime.starts_at, zone, { weekday: 'long', day: 'numeric', month: 'long' })}, <Exact text={time(showtime.starts_at, zone)} />{#if venue}{' · '}{venue.name}{/if}{#if price}<br />{#if price.amount}<Filled text={tell('room.price')} price={money(price, true)} />{:else}{say('price.free')}{/if}{/if}</p>
+      <p class="small"><strong>{event.title}</strong><br />{date(showtime.starts_at, zone, { weekday: 'long', day: 'numeric', month: 'long' })}, <Exact text={time(showtime.starts_at, zone)} />{lastDay(showtime)}{#if venue}{' · '}{venue.name}{/if}{#if price}<br />{#if price.amount}<Filled text={tell('room.price')} price={money(price, true)} />{:else}{say('price.free')}{/if}{/if}</p>
     </div>
     {#if image?.files?.length}<Poster image={{ ...image, alt: '' }} sizes="(min-width: 44rem) 50vw, 100vw" eager />{/if}
   </div>

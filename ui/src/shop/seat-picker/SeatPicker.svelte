@@ -4,7 +4,6 @@
   import { onMount, type Snippet, tick, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { Schemas } from '$lib/api/client';
-  import { now } from '$lib/api/now.svelte';
   import { problemOf } from '$lib/api/problem';
   import { sells } from '$lib/api/sells.svelte';
   import { basketItems } from '$shop/basket/store.svelte';
@@ -15,7 +14,7 @@
   import { places } from '$domain/seat-map/cart';
   import { hasSpaces } from '$domain/seat-map/wheelchair-need';
   import SeatMap from '$domain/seat-map/SeatMap.svelte';
-  import { PaymentMethod } from '$domain/showtimes/payment-method.svelte';
+  import { isSelling } from '$domain/showtimes/sale-status';
   import type List from './PlaceListView.svelte';
   import TicketQuantityList from './TicketQuantityList.svelte';
   import './picker.css';
@@ -50,18 +49,7 @@
   /** With very large text or zoom the prices would fill the first screen, so they come after the plan and the bar. */
   const cramped = new MediaQuery('(max-height: 30rem) and (max-width: 33.99rem)');
 
-  const payment = new PaymentMethod();
-  onMount(() => void payment.load(event.organization));
-
-  const isAhead = (at: string | null | undefined) => Date.parse(at ?? '') > now();
-  const selling = $derived(
-    sells() &&
-      !payment.isClosed &&
-      showtime.state === 'on_sale' &&
-      (!isAhead(showtime.on_sale_from) || (!!showtime.presales?.length && selection.isEarly)) &&
-      isAhead(showtime.starts_at) &&
-      isAhead(showtime.on_sale_until ?? showtime.starts_at),
-  );
+  const selling = $derived(sells() && isSelling(selection.status));
   const soldOut = $derived(
     selection.knowsAvailability &&
       !lines.length &&
@@ -201,7 +189,7 @@
   <div class="pick-who">
     {#if canChoose}
       <h2 tabindex="-1" bind:this={question}>{t('pick.who')}</h2>
-      {#if later && house.count}<div class="pick-early"><later.CannotPay {showtime} {payment} /></div>{/if}
+      {#if later && house.count}<div class="pick-early"><later.CannotPay {selection} /></div>{/if}
       <TicketQuantityList {selection} />
       {#if hasSpaces(house) || (house.count && selection.spaces)}
         <label class="check small">
@@ -225,7 +213,7 @@
       </button>
     {:else if later && house.areas.length > 1}<later.Areas {selection} {canChoose} />{/if}
     {#if later && lines.length && house.count}<later.Chosen {selection} />{/if}
-    {#if selling}
+    {#if selling && selection.status !== 'code_only'}
       <div class="small dim">
         {selection.season?.priceNote}
         {t('prices.whole')}
@@ -271,7 +259,7 @@
   {/if}
 
   <aside class="pick-bar" aria-label={t('cart')}>
-    {#if later}<later.Notices {selection} {payment} {selling} {soldOut} onadd={add} />
+    {#if later}<later.Notices {selection} {selling} {soldOut} onadd={add} />
     {:else if selection.refusal}<ProblemBox problem={selection.refusal} retry={() => location.reload()} />{/if}
     {#if canChoose}
       {#if !house.count && lines.length}<p role="status">{later?.statusLine(selection)}</p>{/if}

@@ -3,8 +3,8 @@
   import { minutes } from '$lib/api/clock';
   import { isOffer } from '$lib/api/kept';
   import { now } from '$lib/api/now.svelte';
-  import { sells } from '$lib/api/sells.svelte';
-  import { ticketCount } from '$shop/basket/store.svelte';
+  import { sells, whyNothingSells } from '$lib/api/sells.svelte';
+  import { basketItems, ticketCount } from '$shop/basket/store.svelte';
   import { problemOf } from '$lib/api/problem';
   import { day, time } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
@@ -12,33 +12,30 @@
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import WaitlistLink from '$shop/waitlist/WaitlistLink.svelte';
   import { placesOf } from '$domain/seat-map/party';
-  import type { PaymentMethod } from '$domain/showtimes/payment-method.svelte';
+  import { isRestricted, saleText, wayOf } from '$domain/showtimes/sale-status';
   import { inWords } from '$domain/showtimes/rows';
   import ShowtimeUnpayableNotice from './ShowtimeUnpayableNotice.svelte';
   import { findBest } from './find-places';
   import NoWheelchairSpaceNotice from './NoWheelchairSpaceNotice.svelte';
+  import PromoCodeForm from './PromoCodeForm.svelte';
   import type { Selection } from './selection.svelte';
   import { t } from 'texts:seats';
 
   type Props = {
     selection: Selection;
-    payment: PaymentMethod;
     selling: boolean;
     soldOut: boolean;
     onadd: () => void;
   };
-  let { selection, payment, selling, soldOut, onadd }: Props = $props();
-  const { showtime, hold, unpaid, lost, refusal, most, season, access } = $derived(selection);
+  let { selection, selling, soldOut, onadd }: Props = $props();
+  const { showtime, hold, unpaid, lost, refusal, most, season, access, status } = $derived(selection);
   const zone = $derived(showtime.zone ?? 'UTC');
-  const opens = $derived(
-    showtime.state === 'on_sale' && Date.parse(showtime.on_sale_from ?? '') > now() && showtime.on_sale_from,
+  /** The widget and the shop may each have put tickets for this date into the basket. */
+  const alsoHeld = $derived(
+    basketItems()
+      .filter((item) => item.showtime === showtime.id && item.hold !== hold?.id && (item.expiresAt ?? 0) > now())
+      .reduce((sum, item) => sum + (item.tickets ?? 0), 0),
   );
-  const closed = $derived.by(() => {
-    const { state } = showtime;
-    if (state === 'cancelled' || state === 'postponed') return `state.${state}` as const;
-    if (payment.isClosed) return 'paused';
-    return state === 'draft' ? 'notselling' : 'state.over';
-  });
 
   /** How many people a time of entry still has room for, if that is too few for the party. */
   const tooLittleRoom = $derived.by(() => {
@@ -62,18 +59,16 @@
 
 {#if !sells()}
   <div class="note bad" role="status" data-sells="no">
-    <h2>{t('problem.no-majority')}</h2>
-    <p>{t('look.not.buy')}</p>
+    <h2>{t(`problem.${whyNothingSells()}`)}</h2>
+    <p>{t(`problem.${whyNothingSells()}.more`)}</p>
   </div>
-{:else if opens && showtime.presales?.length && access && !selection.isEarly}
-  <!-- The presale has a notice of its own. -->
-{:else if !selling}
+{:else if access && (status === 'members_only' || (wayOf(status) === 'later' && showtime.presales?.length))}
+  <!-- Members and presales have a notice of their own. -->
+{:else if !selling || isRestricted(status)}
   <div class="note warn">
-    <h2>
-      {#if opens}<Filled text={t('state.soon')} when="{day(opens, zone)}, {time(opens, zone)}" />
-      {:else}{t(closed)}{/if}
-    </h2>
-    {#if selection.house.count}<p>{t('look.only')}</p>{/if}
+    <h2>{saleText(showtime, status)}</h2>
+    {#if status === 'code_only'}<PromoCodeForm {selection} />
+    {:else if selection.house.count}<p>{t('look.only')}</p>{/if}
   </div>
 {:else if tooLittleRoom !== undefined}
   {#await import('./NextSlotNotice.svelte') then { default: NextTime }}
@@ -87,7 +82,7 @@
     <WaitlistLink {showtime} others={!season} />
   </div>
 {:else}
-  <ShowtimeUnpayableNotice {showtime} {payment} />
+  <ShowtimeUnpayableNotice {selection} />
 {/if}
 {#if access}<access.Notice {selection} {access} />{/if}
 {#each unpaid as ordered (ordered.id)}
@@ -100,7 +95,7 @@
   <div class="note good own">
     <span>
       <Filled
-        text={t('pick.held', { n: ticketCount(hold) })}
+        text={t('pick.held', { n: ticketCount(hold) + alsoHeld })}
         time={minutes(Math.max(0, Date.parse(hold.expires_at) - now()))}
       />
     </span>
@@ -131,6 +126,11 @@
           </p>
           <button class="button small" type="button" onclick={takeSuggestion}>{t('orphan.repair')}</button>
         {:else}<p>{t('orphan.more')}</p>{/if}
+      </div>
+    {:else if refusal.code === 'type-sold-out'}
+      <div class="note warn">
+        <h2>{t('pick.type_gone', { type: refusal.detail ?? '' })}</h2>
+        <p>{t('pick.type_gone.more')}</p>
       </div>
     {:else if refusal.code === 'no-wheelchair'}
       <NoWheelchairSpaceNotice {selection} canDropNeed><WaitlistLink {showtime} /></NoWheelchairSpaceNotice>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { isOffer } from '$lib/api/kept';
   import { type BasketItem, ticketCount } from '$shop/basket/store.svelte';
+  import { keepBeside } from '$shop/basket/kept-beside';
   import { go } from '$lib/navigation/router.svelte';
   import { places } from '$domain/seat-map/cart';
   import { zone } from '$domain/showtimes/sale';
@@ -16,8 +17,8 @@
   import { t } from 'texts:seats';
 
   let { selection, title }: { selection: Selection; title: string } = $props();
-  const { showtime, hold, lines } = $derived(selection);
-  let asking: 'leave' | 'space' | 'offer' | 'replace' | undefined = $state();
+  const { showtime, hold, lines, unpaid } = $derived(selection);
+  let asking: 'leave' | 'space' | 'offer' | 'unpaid' | 'replace' | undefined = $state();
   let others: BasketItem[] = $state.raw([]);
   const close = () => (asking = undefined);
 
@@ -38,7 +39,13 @@
   }
   function checkOffer(): void {
     if (hold && isOffer(hold.id) && places(lines) < ticketCount(hold)) asking = 'offer';
-    else void checkTimes();
+    else if (!hold && unpaid.length) asking = 'unpaid';
+    else answerUnpaid(false);
+  }
+  function answerUnpaid(isReplaced: boolean): void {
+    selection.replacing = isReplaced ? unpaid[0] : undefined;
+    if (!isReplaced && !hold) for (const { order } of unpaid) keepBeside(order ?? '');
+    void checkTimes();
   }
   async function checkTimes(): Promise<void> {
     close();
@@ -90,6 +97,16 @@
     not={t('pick.offer.keep')}
     onyes={() => send()}
     onno={keepOffer}
+  />
+{:else if asking === 'unpaid'}
+  <Ask
+    title={t('pick.unpaid.ask')}
+    more={t('pick.unpaid.more', { n: unpaid[0] ? ticketCount(unpaid[0]) : 0 })}
+    not={t('pick.unpaid.replace')}
+    does={t('pick.replace.keep', { n: 1 })}
+    onno={() => answerUnpaid(true)}
+    onyes={() => answerUnpaid(false)}
+    oncancel={close}
   />
 {:else if asking === 'replace'}
   {@const old = timesBeside(showtime.starts_at, others)}

@@ -1,18 +1,14 @@
 <!-- Says so if this performance cannot be paid for online. -->
 <script lang="ts">
-  import type { Schemas } from '$lib/api/client';
-  import { now } from '$lib/api/now.svelte';
   import { dayAndTime } from '$lib/i18n/format';
-  import type { PaymentMethod } from '$domain/showtimes/payment-method.svelte';
-  import { costsMoney } from '$domain/showtimes/sale';
-  import { isTooNear } from '$domain/showtimes/transfer-cut-off';
+  import type { Selection } from './selection.svelte';
 
-  let { showtime, payment }: { showtime: Schemas['Showtime']; payment: PaymentMethod } = $props();
-  const isLate = $derived(isTooNear(showtime, now(), payment.cutOffDays));
+  let { selection }: { selection: Selection } = $props();
+  const { sale, starts_at: start, zone } = $derived(selection.showtime);
 </script>
 
-{#if (payment.isMissing || isLate) && costsMoney(showtime)}
+{#if selection.status === 'box_office'}
   {#await import('$shop/showtimes/UnpayableNotice.svelte') then { default: Unpayable }}
-    <Unpayable dates={isLate ? [dayAndTime(showtime.starts_at, showtime.zone ?? 'UTC')] : []} />
+    <Unpayable dates={sale.transfer_days ? [dayAndTime(start, zone ?? 'UTC')] : []} />
   {/await}
 {/if}

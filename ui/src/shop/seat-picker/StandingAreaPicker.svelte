@@ -5,6 +5,7 @@
   import UsualPrice from '$lib/components/UsualPrice.svelte';
   import { chooseArea } from './find-places';
   import type { Selection } from './selection.svelte';
+  import { suggested } from '$domain/seat-map/tiers';
   import { t } from 'texts:seats';
 
   let { selection, canChoose }: { selection: Selection; canChoose: boolean } = $props();
@@ -12,7 +13,7 @@
 
 <div class="chips" role="group" aria-label={t('pick.areas')}>
   {#each selection.areas as area (area.id)}
-    {@const type = (void selection.offers, selection.house.tiers[area.tier]?.types[0])}
+    {@const type = (void selection.offers, suggested(selection.house.tiers[area.tier]))}
     {@const isSoldOut = !selection.live.availableIn(area) && selection.house.known}
     <button
       class="chip area"

@@ -1,10 +1,11 @@
 //! What the seat page asks of the cluster: putting the selection into the basket, and applying a promo code.
 import { client, drawn, given, type Schemas } from '$lib/api/client';
-import { queueTicket } from '$lib/api/kept';
+import { holdToken, ofHold, queueTicket } from '$lib/api/kept';
 import { type Problem, problemOf, sellsNothing } from '$lib/api/problem';
 import { askWhetherItSells } from '$lib/api/sells.svelte';
 import {
   type BasketItem,
+  cancelUnpaid,
   changeHold,
   type Hold,
   itemFor,
@@ -13,8 +14,11 @@ import {
   requestHold,
   saveItem,
   substitute,
+  ticketCount,
 } from '$shop/basket/store.svelte';
 import { go } from '$lib/navigation/router.svelte';
+import { extrasOf } from '$domain/basket/tickets';
+import { withinQuotas, partyOf, placesOf } from '$domain/seat-map/party';
 import { alike, lacking } from '$domain/seat-map/alike';
 import { linesOf, wanted } from '$domain/seat-map/cart';
 import { WHEELCHAIR } from '$domain/seat-map/house';
@@ -27,13 +31,30 @@ import { t } from 'texts:seats';
 
 type Body = Schemas['HoldBody'];
 
+/** The extras of an order that is replaced. Some are one for each ticket, so a smaller party has fewer. */
+function extrasKept(replaced: Hold, tickets: number): Schemas['WantedExtra'][] {
+  const most = tickets < ticketCount(replaced) ? tickets : Infinity;
+  return extrasOf(replaced.extras).map((extra) => ({ ...extra, quantity: Math.min(extra.quantity, most) }));
+}
+
 async function placeHold(selection: Selection, title: string, places: Body): Promise<Hold> {
   const { id, starts_at: startsAt, zone, organization } = selection.showtime;
   const [voucher, joining] = [selection.voucher.trim(), selection.access?.chosen.joining];
-  const body = { ...places, ...(voucher ? { voucher } : {}), ...(joining ? { joining } : {}) };
+  const replaced = selection.season ? undefined : selection.replacing;
+  const body = {
+    ...places,
+    voucher: voucher || undefined,
+    joining: joining || undefined,
+    replaces_order: replaced?.order,
+    extras: replaced && extrasKept(replaced, selection.size),
+  };
   const text = JSON.stringify(body);
   if (selection.unanswered?.body !== text) selection.unanswered = { body: text, key: drawn() };
-  const headers = { 'Idempotency-Key': selection.unanswered.key, ...queueTicket(id) };
+  const headers = {
+    'Idempotency-Key': selection.unanswered.key,
+    ...queueTicket(id),
+    ...(replaced && holdToken(ofHold(replaced.id)?.token ?? '')),
+  };
   const ask = (proof = {}) => requestHold(id, body, { ...headers, ...proof });
   const hold = await ask().catch(async (error: unknown) => {
     if (problemOf(error).code !== 'proof-required') throw error;
@@ -88,6 +109,20 @@ async function keptAsGift(selection: Selection, problem: Problem): Promise<boole
   return true;
 }
 
+/** Gives the default type to those whose type has run out, with the same seats. Returns whether anybody's has. */
+async function leaveSoldOutTypes(selection: Selection): Promise<boolean> {
+  selection.countQuotas(await readQuotas(selection.showtime.id));
+  const { types, people, lines } = selection;
+  const within = withinQuotas(types, people);
+  const type = people.find((name, at) => name !== within[at]);
+  if (type === undefined) return false;
+  selection.party = partyOf(types, within);
+  selection.choose(placesOf(lines));
+  selection.busy = false;
+  selection.refusal = { code: 'type-sold-out', status: 409, detail: type };
+  return true;
+}
+
 /**
  * Puts the selection into the basket, in place of `replaced`, and goes there. With `best`, the cluster chooses seats like
  * the selected ones.
@@ -111,7 +146,10 @@ export async function addToBasket(
     if (selection.spaces || selection.chosenSpaces) saveNeed(true);
     // Only now, so that a refusal costs nothing. One that cannot be released stays in the basket for all to see.
     await Promise.allSettled(replaced.map(releaseHold));
-    return go('/basket');
+    const { replacing, season } = selection;
+    if (replacing && season) await cancelUnpaid(ofHold(replacing.id)).catch(() => undefined);
+    // The replaced order's other performances and the buyer's details go back into the basket.
+    return go(replacing ? `/basket?again=${replacing.order}` : '/basket');
   } catch (error) {
     problem = problemOf(error);
   }
@@ -121,7 +159,7 @@ export async function addToBasket(
   } catch (error) {
     problem = problemOf(error);
   }
-  if (problem.reason === 'quota-exceeded') selection.countQuotas(await readQuotas(showtime.id));
+  if (problem.reason === 'quota-exceeded' && (await leaveSoldOutTypes(selection))) return;
   if (problem.code === 'queue-required') return go(`/q/${showtime.id}`);
   const taken = problem.code === 'seats-taken' ? (problem.seats ?? []).map(({ id }) => house.ids.indexOf(id)) : [];
   // In a rush the cluster is quicker than another proposal. It can only keep the ticket types within one tier.
@@ -155,6 +193,7 @@ export async function applyPromoCode(selection: Selection): Promise<string> {
     const types = (of: Pick<typeof showtime, 'price_tiers'>) =>
       of.price_tiers.flatMap((tier) => tier.ticket_types ?? []).length;
     if (access) access.opens = opens;
+    selection.codeSale = opens.sale;
     house.offer(access?.tiers ?? tiersOf({ ...showtime, ...opens }));
     selection.typesChanged();
     live.opened = placesWith(

@@ -20,9 +20,11 @@ import {
   withCompanion,
   withinSpaces,
   withinQuotas,
+  withSuggested,
 } from '$domain/seat-map/party';
 import { hasSpaces, isSpace, savedNeed, saveNeed, spacesIn } from '$domain/seat-map/wheelchair-need';
 import { allowHeld } from '$domain/seat-map/quotas';
+import { best, type SaleStatus, statusAt, wayOf } from '$domain/showtimes/sale-status';
 import type { SeasonSale } from '$shop/subscriptions/sale.svelte';
 import { type LiveSeats, placesWith } from './live-seats.svelte';
 import { t } from 'texts:seats';
@@ -71,6 +73,10 @@ export class Selection {
   hold: Hold | undefined = $state.raw();
   /** The holds of unpaid orders for this performance. */
   unpaid: Hold[] = $state.raw([]);
+  /** The one of those whose order the buyer has agreed to replace. */
+  replacing: Hold | undefined;
+  /** The server's verdict for somebody with the promo code. */
+  codeSale: Schemas['Sale'] | undefined = $state.raw();
   /** Chosen seats that somebody else took first. */
   lost: Line[] = $state.raw([]);
   refusal: Problem | undefined = $state.raw();
@@ -136,6 +142,14 @@ export class Selection {
     return this.live.version > 0 && this.house.known;
   }
 
+  /** The best that the server says for this visitor, as anybody, as a member or with their code. */
+  get status(): SaleStatus {
+    const own = [this.access?.benefits?.sale, this.codeSale].filter((sale) => !!sale);
+    const status = best([...own, this.showtime.sale].map((sale) => statusAt(sale, now())));
+    // The server gives no verdict for a subscription's presale, nor for a hold that is there already.
+    return wayOf(status) === 'later' && this.showtime.presales?.length && this.isEarly ? 'open' : status;
+  }
+
   /** Whether a presale has let the buyer in. */
   get isEarly(): boolean {
     return !!this.hold || Date.parse(this.access?.from ?? '') <= now();
@@ -157,8 +171,9 @@ export class Selection {
     const { event, timed_entry: isTimed } = this.showtime;
     if (!this.hold && !basis) this.unanswered = unanswered;
     this.countQuotas();
-    const known = saved.people ?? (isTimed ? savedSelection(event).people : undefined);
-    const coming = (known ?? lastParty() ?? ['', '']).slice(0, this.most);
+    // Nobody was coming while there was no ticket type to choose.
+    const known = saved.people?.length ? saved.people : isTimed ? savedSelection(event).people : undefined;
+    const coming = withSuggested(this.house.tiers, (known ?? lastParty() ?? ['', '']).slice(0, this.most));
     const party = partyOf(this.types, chosen ? coming : withinQuotas(this.types, coming));
     [this.spaces, this.goesWithout] = [spaces, !!saved.goesWithout];
     this.party = withinSpaces(this.types, spaces && !known ? withCompanion(this.types, party) : party, spaces);
@@ -212,7 +227,13 @@ export class Selection {
 
   /** Works out how many of each ticket type the buyer can have. */
   countQuotas(fresh?: Map<string, number>): void {
-    allowHeld(this.house.tiers, this.hold ? linesOf(this.house, this.hold) : [], fresh);
+    // An unpaid order gives its tickets back if it is replaced. Fresh counts follow a refusal, so it was not.
+    const own = this.hold ? [this.hold] : fresh && !this.replacing ? [] : this.unpaid;
+    allowHeld(
+      this.house.tiers,
+      own.flatMap((hold) => linesOf(this.house, hold)),
+      fresh,
+    );
     this.offers += 1;
   }
 

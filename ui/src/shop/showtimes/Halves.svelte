@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Schemas } from '$lib/api/client';
-  import { date, time } from '$lib/i18n/format';
+  import { date, lastDay, time } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import { printOn } from '$lib/components/paper.svelte';
   import Poster from '$lib/components/Poster.svelte';
@@ -23,7 +23,7 @@
           {#if image?.files?.length}<Poster image={{ ...image, alt: '' }} sizes="(min-width: 62rem) 21rem, 4.5rem" eager />{/if}
           <div>
             <h2>{show.event.title}</h2>
-            <p class="small">{date(show.showtime.starts_at, zone, { weekday: 'long', day: 'numeric', month: 'long' })}, <Exact text={time(show.showtime.starts_at, zone)} />{#if show.venue}<br />{show.venue.name}{/if}{#each seats as text, n (n)}<br /><Exact {text} />{/each}</p>
+            <p class="small">{date(show.showtime.starts_at, zone, { weekday: 'long', day: 'numeric', month: 'long' })}, <Exact text={time(show.showtime.starts_at, zone)} />{lastDay(show.showtime)}{#if show.venue}<br />{show.venue.name}{/if}{#each seats as text, n (n)}<br /><Exact {text} />{/each}</p>
           </div>
         </div>
       </Ticket>

@@ -2,14 +2,15 @@
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { now } from '$lib/api/now.svelte';
-  import { date, dayKey, money, time } from '$lib/i18n/format';
+  import { date, dayKey, lastDay, money, time } from '$lib/i18n/format';
   import { say } from '$lib/i18n/words.svelte';
-  import { opensIn } from '$domain/showtimes/sale';
+  import { lowest } from '$domain/showtimes/sale';
+  import { wayTo } from '$domain/showtimes/sale-status';
   import Exact from '$lib/components/Exact.svelte';
   import { weeksBegin, weeksOf } from '$lib/components/weeks';
 
   type Showtime = Schemas['Showtime'];
-  let { showtimes, buyable, lowest, wanted = '', onmonth }: { wanted?: string; onmonth: (month: string) => void; showtimes: Showtime[]; buyable: (s: Showtime) => boolean; lowest: (s: Showtime) => Schemas['Money'] | undefined } = $props();
+  let { showtimes, wanted = '', onmonth }: { wanted?: string; onmonth: (month: string) => void; showtimes: Showtime[] } = $props();
 
   const months = $derived([...new Set(showtimes.map((s) => dayKey(s.starts_at, s.zone ?? 'UTC').slice(0, 7)))].sort());
   const chosen = $derived(Math.max(0, months.indexOf(wanted)));
@@ -33,8 +34,8 @@
         {#each week as of, d (d)}
           <td>{#if of}<span class="weekday">{names[d]}</span> {of}{#each on(of) as s (s.id)}
             {@const price = lowest(s)}
-            {#if buyable(s)}<a href="/s/{s.id}"><Exact text={time(s.starts_at, s.zone ?? 'UTC')} />{#if price}<span class="price"><Exact text={money(price, true)} /></span>{/if}</a>
-            {:else if s.state === 'on_sale' && s.presales?.length && opensIn(s, now()) > 0}<a class="presale" href="/s/{s.id}"><Exact text={time(s.starts_at, s.zone ?? 'UTC')} /><span>{say('presale')}</span></a>
+            {#if wayTo(s, now()) === 'seats'}<a href="/s/{s.id}"><Exact text={time(s.starts_at, s.zone ?? 'UTC')} />{lastDay(s)}{#if price}<span class="price"><Exact text={money(price, true)} /></span>{/if}</a>
+            {:else if s.presales?.length && wayTo(s, now()) === 'later'}<a class="presale" href="/s/{s.id}"><Exact text={time(s.starts_at, s.zone ?? 'UTC')} /><span>{say('presale')}</span></a>
             {:else}<span class="no"><s><Exact text={time(s.starts_at, s.zone ?? 'UTC')} /></s></span>{/if}
           {/each}{/if}</td>
         {/each}

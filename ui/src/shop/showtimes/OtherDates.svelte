@@ -3,10 +3,10 @@
   import { onMount } from 'svelte';
   import type { Schemas } from '$lib/api/client';
   import { now } from '$lib/api/now.svelte';
-  import { dayShort, time } from '$lib/i18n/format';
+  import { dayShort, lastDay, time } from '$lib/i18n/format';
   import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
-  import { isSoldOut } from '$domain/showtimes/sale';
+  import { isOpen } from '$domain/showtimes/sale-status';
   import { dayOf, readDates } from '$domain/showtimes/slots';
 
   type Showtime = Schemas['Showtime'];
@@ -14,15 +14,13 @@
   const SHOWN = 3;
   let others: Showtime[] = $state.raw([]);
 
-  const isAhead = (at: string | null | undefined) => Date.parse(at ?? '') > now();
-  const sells = (s: Showtime) => s.state === 'on_sale' && !isAhead(s.on_sale_from) && isAhead(s.starts_at) && isAhead(s.on_sale_until ?? s.starts_at);
   async function load(): Promise<void> {
     const { dates: items } = await readDates({ id: showtime.event, timed_entry: showtime.timed_entry }, dayOf(showtime));
-    others = items.filter((s) => s.id !== showtime.id && sells(s) && !isSoldOut(s)).sort((a, b) => a.starts_at.localeCompare(b.starts_at)).slice(0, SHOWN);
+    others = items.filter((s) => s.id !== showtime.id && isOpen(s, now())).sort((a, b) => a.starts_at.localeCompare(b.starts_at)).slice(0, SHOWN);
   }
   onMount(() => void load().catch(() => undefined));
 </script>
 
 {#if others.length}
-  <p class="row small" data-other-dates>{say('other.dates')}{#each others as s (s.id)}<a href="/s/{s.id}">{dayShort(s.starts_at, s.zone ?? 'UTC')}, <Exact text={time(s.starts_at, s.zone ?? 'UTC')} /></a>{/each}</p>
+  <p class="row small" data-other-dates>{say('other.dates')}{#each others as s (s.id)}<a href="/s/{s.id}">{dayShort(s.starts_at, s.zone ?? 'UTC')}, <Exact text={time(s.starts_at, s.zone ?? 'UTC')} />{lastDay(s)}</a>{/each}</p>
 {/if}

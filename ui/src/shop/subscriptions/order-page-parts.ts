@@ -1,4 +1,3 @@
 // What the order's page and "My tickets" load for an order with season tickets.
 export { default as Season } from './SeasonTicketSection.svelte';
-export { hasEnded } from './season-showtimes';
 export { t } from 'texts:subscriptions';

@@ -11,6 +11,16 @@ import SubscriptionRefusalNotice from './SubscriptionRefusalNotice.svelte';
 import SubstituteSeatNotice from './SubstituteSeatNotice.svelte';
 import { t } from 'texts:subscriptions';
 
+/** A subscription's `sale` in the form of a performance's. Like its home date, it may not be payable online. */
+function saleOf({ sale, on_sale_from: opens, on_sale_until: closes }: Offer, home: Schemas['Sale']): Schemas['Sale'] {
+  const open = home.status === 'box_office' || home.status === 'paused' ? home.status : 'open';
+  const status = ({ open, not_yet: 'not_yet', over: 'closed', unavailable: 'closed' } as const)[sale];
+  const later: Schemas['SaleChange'][] = [];
+  if (status === 'not_yet' && opens) later.push({ at: opens, status: open });
+  if (closes) later.push({ at: closes, status: 'closed' });
+  return { status, opens_at: opens, transfer_days: home.transfer_days, later };
+}
+
 export class SeasonSale {
   /** The seats that are out of use on some date, and get a substitute then. */
   substituted: number[] = $state.raw([]);
@@ -25,17 +35,17 @@ export class SeasonSale {
     readonly offer: Offer,
     home: Schemas['Showtime'],
   ) {
-    const { id, name: title, organization, sale } = offer;
+    const { id, name: title, organization } = offer;
     this.tiers = tiersOfOffer(offer);
     this.event = { title, organization, images: postersOf(offer) };
     this.showtime = {
       ...home,
       id,
-      state: sale === 'open' || sale === 'not_yet' ? 'on_sale' : 'draft',
       on_sale_from: offer.on_sale_from ?? null,
       presales: offer.presales ?? [],
-      on_sale_until: offer.on_sale_until ?? null,
+      runs_until: null,
       max_places_per_order: offer.max_places_per_order,
+      sale: saleOf(offer, home.sale),
       queue: false,
       timed_entry: false,
       waitlist: { ...home.waitlist, open: false },

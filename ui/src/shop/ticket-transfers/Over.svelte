@@ -1,7 +1,9 @@
-<!-- What somebody sees by the link of a ticket that they have transferred. -->
+<!-- What somebody sees by the link of a ticket that is no longer theirs. -->
 <script lang="ts">
   import { tell } from 'texts:pass';
+
+  let { isTakenBack = false } = $props();
 </script>
 
-<h1 data-transferred>{tell('pass.over')}</h1>
-<p class="say">{tell('pass.over.more')}</p>
+<h1 data-transferred>{tell(isTakenBack ? 'pass.taken_back' : 'pass.over')}</h1>
+<p class="say">{tell(isTakenBack ? 'pass.taken_back.more' : 'pass.over.more')}</p>

@@ -5,7 +5,7 @@
   import { client, given, meta, type Schemas } from '$lib/api/client';
   import { Skew } from '$lib/api/clock';
   import { follow } from '$lib/api/follow';
-  import { allWaiting, bearer, forgetWaiting, holdToken, keepWaiting, waitingTokenIn } from '$lib/api/kept';
+  import { allWaiting, bearer, forget, forgetWaiting, holdToken, keepWaiting, ofHold, waitingTokenIn } from '$lib/api/kept';
   import { type Problem, problemOf } from '$lib/api/problem';
   import { readShow, type Show } from '$shop/showtimes/show';
   import { type Entry, ofEntry, waitingFor } from '$lib/api/waitlist';
@@ -82,7 +82,9 @@
     if (!entry) form = formOf(read, show.showtime.starts_at);
     entry = read;
     if (isOver) forgetWaiting(read.id);
-    else keepWaiting({ entry: read.id, token, showtime: read.showtime, event: read.event, offeredHold: read.offer?.hold });
+    else keepWaiting({ entry: read.id, token, showtime: read.showtime, event: read.event, offeredHold: read.offer?.hold ?? hold?.id ?? kept?.offeredHold });
+    // The offer has outlasted an order that was not paid.
+    if (read.offer && ofHold(read.offer.hold)?.order) forget(read.offer.hold);
   }
   // The link may be opened in the window that waits for it.
   $effect(() => {
@@ -169,7 +171,7 @@
     {#if saved}<p role="status">{tell('change.saved')}</p>{/if}
     {#if work.problem}<ProblemBox problem={work.problem} />{/if}
     {#if state === 'waiting'}<p><button class="button quiet" type="button" disabled={work.busy} onclick={() => (leaving = true)}>{tell('leave')}</button></p>
-    {:else if state === 'claimed'}<p class="more"><a class="button main" href={entry.order ? `/o/${entry.order}#${entry.order_token}` : '/find'}>{tell('entry.claimed.go')}</a></p>
+    {:else if state === 'claimed' || state === 'ordered'}<p class="more"><a class="button main" href={entry.order ? `/o/${entry.order}#${entry.order_token}` : '/find'}>{tell('entry.claimed.go')}</a></p>
     {:else if state === 'unconfirmed'}<p class="more"><a href="/w/{show.showtime.id}">{tell('unconfirmed.wrong')}</a></p>
     {:else if waitingFor(show.showtime).open}<p class="more"><a class="button main" href="/w/{show.showtime.id}">{tell('again')}</a></p>{/if}
   </Halves>

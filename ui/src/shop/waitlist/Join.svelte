@@ -6,10 +6,10 @@
   import { isKnown, keepWaiting, queueTicket, rememberedBuyer } from '$lib/api/kept';
   import { now } from '$lib/api/now.svelte';
   import { type Problem, problemOf, told } from '$lib/api/problem';
-  import { buyable, isSoldOut, stateOf } from '$domain/showtimes/sale';
+  import { saleTag, wayTo } from '$domain/showtimes/sale-status';
   import { readShow, type Show } from '$shop/showtimes/show';
   import { type Entry, waitingFor } from '$lib/api/waitlist';
-  import { date, day, dayKey, time } from '$lib/i18n/format';
+  import { date, day, dayKey, lastDay, time } from '$lib/i18n/format';
   import { language, say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Halves from '$shop/showtimes/Halves.svelte';
@@ -57,7 +57,7 @@
       }
       show = found;
       const { dates: items } = await readDates(show.event, localDay(show.showtime));
-      dates = items.filter((s) => waitingFor(s).open && (waitingFor(s).sold_out || s.id === id) && Date.parse(s.starts_at) > now()).sort((a, b) => a.starts_at.localeCompare(b.starts_at));
+      dates = items.filter((s) => waitingFor(s).open && (waitingFor(s).sold_out || s.id === id)).sort((a, b) => a.starts_at.localeCompare(b.starts_at));
     } catch (error) {
       problem = problemOf(error);
     }
@@ -101,7 +101,7 @@
 {:else if show}
   <Halves {show} label={tell('ticket.about')}>
     {#snippet stub()}
-      {#if waitingFor(show!.showtime).open}<strong>{stateOf(show!.showtime, now()).word}</strong><br /><span class="small dim">{waiting ? tell('waiting', { n: waiting }) : tell('waiting.none')}</span>
+      {#if waitingFor(show!.showtime).open}<strong>{saleTag(show!.showtime, now()).word}</strong><br /><span class="small dim">{waiting ? tell('waiting', { n: waiting }) : tell('waiting.none')}</span>
       {:else}<a href={eventLink(show!.showtime)}>{say('back.event')}</a>{/if}
     {/snippet}
     {#if !waitingFor(show.showtime).open}
@@ -115,7 +115,7 @@
     {:else}
       <h1>{tell('join')}</h1>
       <p class="say">{tell('join.lead')}</p>
-      {#if buyable(show.showtime, now()) && !isSoldOut(show.showtime)}<p class="note">{tell('join.available')} <a href="/s/{id}">{tell('join.available.see')}</a></p>{/if}
+      {#if wayTo(show.showtime, now()) === 'seats'}<p class="note">{tell('join.available')} <a href="/s/{id}">{tell('join.available.see')}</a></p>{/if}
       {#if joined.length}<div class="note bad" role="alert" tabindex="-1" bind:this={results}>{@render outcomes()}</div>{/if}
       <form onsubmit={join}>
         {#if dates.length > 1}
@@ -146,7 +146,7 @@
   <ul class="plain">
     {#each joined as one (one.showtime.id)}
       <li data-joined={one.entry?.state ?? one.refused?.code}>
-        <div><strong>{day(one.showtime.starts_at, zone(one.showtime))}, <Exact text={time(one.showtime.starts_at, zone(one.showtime))} /></strong><br />{outcome(one)}</div>
+        <div><strong>{day(one.showtime.starts_at, zone(one.showtime))}, <Exact text={time(one.showtime.starts_at, zone(one.showtime))} />{lastDay(one.showtime)}</strong><br />{outcome(one)}</div>
         {#if one.entry}<a class="button small" href="/w/{one.entry.id}" aria-label="{tell('joined.see')}, {day(one.showtime.starts_at, zone(one.showtime))}">{tell('joined.see')}</a>{/if}
       </li>
     {/each}

@@ -7,7 +7,7 @@
   import type { Show } from '$shop/showtimes/show';
   import { client, given } from '$lib/api/client';
   import { type Entry, ofEntry } from '$lib/api/waitlist';
-  import { date, dayKey, dayShort, list, localZone, money, time } from '$lib/i18n/format';
+  import { date, dayKey, dayShort, lastDay, list, localZone, money, time } from '$lib/i18n/format';
   import { say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
@@ -103,7 +103,7 @@
       {#if image?.files?.length}<Poster image={{ ...image, alt: '' }} sizes="15rem" eager />{/if}
       <h2>{show.event.title}</h2>
       <dl>
-        <div><dt>{tell('date')}</dt><dd>{dayShort(starts, zone)}</dd></div>
+        <div><dt>{tell('date')}</dt><dd>{dayShort(starts, zone)}{lastDay(show.showtime)}</dd></div>
         <div><dt>{tell('starts')}</dt><dd><Exact text={time(starts, zone)} /></dd></div>
         {#if show.venue}<div><dt>{tell('venue')}</dt><dd>{show.venue.name}</dd></div>{/if}
         {#each rows as { section, row, seats } (section + row)}

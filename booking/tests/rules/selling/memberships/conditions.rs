@@ -28,7 +28,6 @@ use crate::selling::exchanges::{FRIDAY, valid};
 const STUDIO: PlanId = PlanId(2);
 const STUDIO_DATES: [ShowtimeId; 2] = [ShowtimeId(3), ShowtimeId(4)];
 const STUDIO_ADULT: i64 = 4_750;
-const FEE: i64 = 250;
 
 fn total(order: &Order, ticket: &Ticket) -> i64 {
     ticket.line(order).unwrap().unit_total()
@@ -156,8 +155,8 @@ fn a_companion_needs_a_paid_ticket_that_no_other_companion_has() {
     for (seats, expected) in [
         (&[(0, "adult"), (1, "companion")][..], STUDIO_ADULT),
         (&[(0, "adult"), (1, "companion"), (2, "adult")], 2 * STUDIO_ADULT),
-        (&[(1, "adult"), (2, "infant")], STUDIO_ADULT + FEE),
-        (&[(0, "adult"), (1, "adult"), (2, "infant")], STUDIO_ADULT + FEE),
+        (&[(1, "adult"), (2, "infant")], STUDIO_ADULT),
+        (&[(0, "adult"), (1, "adult"), (2, "infant")], STUDIO_ADULT),
     ] {
         let mut office = BoxOffice::with_access_scheme();
         assert_eq!(office.hold_in_studio(STUDIO_DATES[0], seats, true).1, expected, "{seats:?}");

@@ -1,6 +1,7 @@
 //! What is said of a date, and where one goes from it.
 import type { Entry } from '$admin/catalogue/showtimes/slot-days';
 import type { Listed } from '$admin/shared/showtimes/programme';
+import { endOf, type Slot } from '$domain/offline/times';
 import type { Key as ProgrammeKey } from 'texts:admin-programme';
 
 const DAY_MS = 86_400_000;
@@ -18,7 +19,7 @@ export function standing(date: Listed, now: number): Standing {
 }
 
 /** Whether it has ended; without an end, a few hours after it began. */
-export const isOver = (date: Pick<Listed, 'starts_at' | 'ends_at'>, now: number): boolean => (date.ends_at ? Date.parse(date.ends_at) : Date.parse(date.starts_at) + DAY_MS / 6) < now;
+export const isOver = (date: Omit<Slot, 'id'>, now: number): boolean => endOf(date, DAY_MS / 6) < now;
 
 /** The seats that can be sold, which leaves out those that are blocked or kept for subscribers. */
 export const seatsOf = ({ free, held, sold }: Listed['places']): number => free + held + sold;

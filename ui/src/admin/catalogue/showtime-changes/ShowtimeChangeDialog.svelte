@@ -5,13 +5,14 @@
   import { money } from '$lib/i18n/format';
   import { costsMoney } from '$domain/showtimes/sale';
   import { LIMITS } from '$admin/catalogue/showtimes/patches';
+  import SalesEndFields from '$admin/catalogue/showtimes/SalesEndFields.svelte';
   import EventUnpayableWarning from '$admin/catalogue/events/EventUnpayableWarning.svelte';
   import PresaleFields from '$admin/catalogue/presales/PresaleFields.svelte';
   import CapacityChangeDialog from './CapacityChangeDialog.svelte';
   import { choiceOf, newChoice } from './choice';
   import CustomerChoiceFields from './CustomerChoiceFields.svelte';
   import ChoiceEndWarning from './ChoiceEndWarning.svelte';
-  import { concerned, editsOf, type Form, MINUTES_MAX } from './change-form';
+  import { concerned, editsOf, type Form, limitValue, MINUTES_MAX } from './change-form';
   import ChangePreviewDialog from './ChangePreviewDialog.svelte';
   import type { Row } from './preview-rows';
   import { t } from 'texts:admin-changes+admin-dates';
@@ -23,7 +24,7 @@
     onclose: () => void;
   };
   let { form = $bindable(), selected, ondone, onclose }: Props = $props();
-  const RANGES = { ends: [0, 100_000, 1], order: [1, 100, 1], buyer: [1, 10_000, 1], basket: [0.5, 120, 0.5] } as const;
+  const RANGES = { order: [1, 100, 1], buyer: [1, 10_000, 1], basket: [0.5, 120, 0.5] } as const;
   const { kind } = form;
   // The list behind the preview reloads now and then, which must not change what staff are reviewing.
   // svelte-ignore state_referenced_locally
@@ -125,32 +126,33 @@
           <span>{t('change.limit')}</span>
           <select
             bind:value={
-              () => form.limit, (limit) => Object.assign(form, { limit, value: limit === 'singles' ? 'off' : '' })
+              () => form.limit, (limit) => Object.assign(form, { limit, value: limitValue(limit, showtimes) })
             }
           >
             {#each LIMITS as limit (limit)}<option value={limit}>{t(`dates.${limit}`)}</option>{/each}
           </select>
         </label>
-        <label class="field">
-          <span>{t(`dates.${form.limit}`)}</span>
-          {#if form.limit === 'singles'}
-            <select bind:value={form.value}>
-              {#each ['off', 'aisle_ok', 'strict'] as const as rule (rule)}<option value={rule}>
-                  {t(`dates.singles.${rule}`)}
-                </option>{/each}
-            </select>
-          {:else}
-            {@const [min, max, step] = RANGES[form.limit]}
-            <input
-              type="number"
-              {min}
-              {max}
-              {step}
-              bind:value={() => form.value, (to) => (form.value = String(to ?? ''))}
-            />
-            <span class="hint">{t('change.limit.hint')}</span>
-          {/if}
-        </label>
+        {#if form.limit === 'ends'}<SalesEndFields bind:minutes={form.value} />{:else}
+          <label class="field">
+            <span>{t(`dates.${form.limit}`)}</span>
+            {#if form.limit === 'singles'}
+              <select bind:value={form.value}>
+                {#each ['off', 'aisle_ok', 'strict'] as const as rule (rule)}<option value={rule}>
+                    {t(`dates.singles.${rule}`)}
+                  </option>{/each}
+              </select>
+            {:else}
+              {@const [min, max, step] = RANGES[form.limit]}
+              <input
+                type="number"
+                {min}
+                {max}
+                {step}
+                bind:value={() => form.value, (to) => (form.value = String(to ?? ''))}
+              />
+              <span class="hint">{t('change.limit.hint')}</span>
+            {/if}
+          </label>{/if}
       </div>
     {:else if kind === 'postponed'}
       <fieldset class="field">

@@ -58,6 +58,12 @@ export const concerned = (kind: Kind, selected: Showtime[]): Showtime[] =>
 
 const localStart = (one?: Showtime): string[] => (one ? wallOf(one.starts_at, one.zone ?? 'UTC').split('T') : []);
 
+/** What a limit's field starts with. Empty is the usual value, so an end of sales would be lost unseen. */
+export function limitValue(limit: Limit, [first]: Showtime[]): string {
+  if (limit === 'ends' && first?.on_sale_until) return String(minutesBetween(first.on_sale_until, first.starts_at));
+  return limit === 'singles' ? 'off' : '';
+}
+
 export function newForm(kind: Kind, selected: Showtime[]): Form {
   const showtimes = concerned(kind, selected);
   const [day = '', clock = ''] = localStart(showtimes[0]);

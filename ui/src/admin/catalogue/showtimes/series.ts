@@ -64,7 +64,7 @@ export function copied(dates: (Showtime & { places?: { blocked: number; sold: nu
     if (of.on_sale_from) showtime.on_sale_from = atClock(of.on_sale_from, zone, wallOf(of.on_sale_from, zone).slice(11), days);
     const presales = movedPresales(of, days);
     if (presales.length) showtime.presales = presales;
-    const ends = of.on_sale_until ? Math.max(0, minutesBetween(of.on_sale_until, of.starts_at)) : 0;
+    const ends = of.on_sale_until ? minutesBetween(of.on_sale_until, of.starts_at) : 0;
     const more = { ...(of.ends_at ? { duration_minutes: minutesBetween(of.starts_at, of.ends_at) } : {}), ...(ends ? { sales_end_minutes_before: ends } : {}) };
     const key = JSON.stringify([showtime, more]);
     const group: Series = groups.get(key) ?? { showtime, extra: [], ...more };

@@ -1,5 +1,5 @@
 import type { Schemas } from '$lib/api/client';
-import { buyable, opensIn } from '$domain/showtimes/sale';
+import { isSelling, statusAt, wayOf } from '$domain/showtimes/sale-status';
 
 type Showtime = Schemas['Showtime'];
 
@@ -11,8 +11,9 @@ export function statusOf(
 ): NonNullable<Showtime['state']> | 'hidden' | 'later' {
   if (showtime.state !== 'on_sale') return showtime.state ?? 'draft';
   if (!isPublished) return 'hidden';
-  if (opensIn(showtime, now) > 0) return 'later';
-  return buyable(showtime, now) ? 'on_sale' : 'closed';
+  const status = statusAt(showtime.sale, now);
+  if (wayOf(status) === 'later') return 'later';
+  return isSelling(status) ? 'on_sale' : 'closed';
 }
 
 /** The edits that publishing makes: upcoming drafts go on sale if they have prices. */

@@ -1,5 +1,6 @@
 // Timed entry at the desk and the door, where all slots of an event on one evening count as one entry in a list.
 import type { Schemas } from '$lib/api/client';
+import { cluster } from '$lib/api/clock';
 import { isAtNight } from '$domain/showtimes/evenings';
 import { byEntry, daysAmong } from '$admin/catalogue/showtimes/slot-days';
 import { every, type Listed, pages, type Search } from '$admin/shared/showtimes/programme';
@@ -16,7 +17,7 @@ async function firstOf(
 ): Promise<Listed[]> {
   const all: Listed[] = [];
   let found: Listed[] = [];
-  for await (const page of pages({ ...search, from: new Date(from - DAY_MS / 2).toISOString() })) {
+  for await (const page of pages({ ...search, running: true, from: new Date(from - DAY_MS / 2).toISOString() })) {
     all.push(...page);
     found = byEntry(all).flatMap((slots) => pick(slots) ?? []);
     if (found.length >= most) break;
@@ -25,7 +26,10 @@ async function firstOf(
 }
 
 const admits = ({ state }: Showtime) => state === 'on_sale' || state === 'closed';
-const startsFrom = (from: number) => (one: Showtime) => Date.parse(one.starts_at) >= from;
+/** A weekend counts until its last day, and a club night for as long as it sells. */
+const startsFrom = (from: number) => (one: Showtime) =>
+  Date.parse(one.starts_at) >= from ||
+  [one.runs_until, one.on_sale_until].some((end) => Date.parse(end ?? '') > Math.max(from, cluster.now()));
 
 /** Of each entry, the first slot that is wanted, is on sale or closed, and starts at `from` or later. */
 export const firstEntries = (from: number, most: number, isWanted: (one: Listed) => boolean): Promise<Listed[]> =>

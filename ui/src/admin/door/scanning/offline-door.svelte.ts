@@ -102,7 +102,7 @@ export class OfflineDoor {
       cursor = page.next_cursor ?? undefined;
     } while (cursor);
     const { keys } = await given(client.GET('/api/v1/organizations/{organization}/ticket-keys', { params: { path: { organization: shown.event.organization } } }));
-    const slots = isTimed ? (await slotsAtDoor(shown.showtime)).map(({ id, starts_at, ends_at }) => ({ id, starts_at, ends_at })) : [];
+    const slots = isTimed ? (await slotsAtDoor(shown.showtime)).map(({ id, starts_at, ends_at, on_sale_until }) => ({ id, starts_at, ends_at, on_sale_until })) : [];
     await keepDoor(this.learn({ shown, tickets, keys, slots, at }));
     store(this.name, this.since(at));
   }

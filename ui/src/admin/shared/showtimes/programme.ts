@@ -4,7 +4,7 @@ import { look } from '$admin/shared/example/example.svelte';
 import { organization } from '$admin/shared/session/session.svelte';
 
 export type Listed = Schemas['ListedShowtime'];
-export type Search = { from?: string; until?: string; event?: string; venue?: string; state?: string };
+export type Search = { from?: string; until?: string; event?: string; venue?: string; state?: string; running?: boolean };
 /** A date as pages about plans name it. */
 export type Dated = { showtime: Listed; event: { title: string }; zone: string };
 export type Shown = { showtime: Schemas['Showtime']; event: Schemas['Event']; zone: string };
@@ -49,7 +49,7 @@ export async function isEmpty(): Promise<boolean> {
 /** Those that have not been over for long, until there are so many; more if the last page has them. */
 export async function toCome(most: number, isEnough?: (found: Listed[]) => boolean): Promise<Listed[]> {
   const all: Listed[] = [];
-  for await (const page of pages({ from: new Date(Date.now() - OVER_MS).toISOString() }, Math.min(most, PAGE))) {
+  for await (const page of pages({ from: new Date(Date.now() - OVER_MS).toISOString(), running: true }, Math.min(most, PAGE))) {
     all.push(...page);
     if (all.length >= most || isEnough?.(all)) break;
   }
@@ -68,7 +68,7 @@ export async function programme(most: number): Promise<Listed[]> {
 }
 
 /** All that have not been over for long, and are not cancelled. */
-export const playing = async (search: Search = {}): Promise<Dated[]> => (await every({ ...search, from: new Date(Date.now() - OVER_MS).toISOString() }))
+export const playing = async (search: Search = {}): Promise<Dated[]> => (await every({ ...search, from: new Date(Date.now() - OVER_MS).toISOString(), running: true }))
   .filter(({ state }) => state !== 'cancelled')
   .map((showtime) => ({ showtime, event: { title: showtime.title }, zone: showtime.zone ?? 'UTC' }));
 
