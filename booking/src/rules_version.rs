@@ -224,3 +224,11 @@ pub const FREE_WITHOUT_FEES: u32 = 13;
 pub const STANDING_OFFERS: u32 = 13;
 /// A hold can take the place of an unpaid order.
 pub const REPLACED_ORDERS: u32 = 13;
+/// Whoever's places read differently after a command is told, and a change of the schedule is undone as a whole.
+pub const CHANGE_NOTICES: u32 = 13;
+/// A draft that is cancelled or postponed stays private.
+pub const PRIVATE_DRAFTS: u32 = 13;
+/// A plan can be another plan with other capacities, for some showtimes only.
+pub const OWN_CAPACITIES: u32 = 13;
+/// A ticket at a tier's only price has the tier's default type once it has several.
+pub const FIRST_TYPES: u32 = 13;

@@ -244,7 +244,7 @@ impl EventTable {
             })
             .collect();
         indexed_showtimes.sort_by_key(|indexed| (indexed.showtime.details.starts_at_ms, indexed.showtime.id));
-        let shown = indexed_showtimes.iter().filter(|s| s.showtime.details.state != ShowtimeState::Draft);
+        let shown = indexed_showtimes.iter().filter(|s| !s.showtime.is_private());
         // An event whose showtimes are all cancelled will not take place, so it is not public.
         let takes_place = shown.clone().next().is_none() || shown.clone().any(IndexedShowtime::is_public);
         // An unlisted event can be reached only by its URL.

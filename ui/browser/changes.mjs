@@ -235,7 +235,32 @@ async function seatingPlans(demo) {
   assert.deepEqual(page.complaints, []);
 }
 
+async function anotherVenue(demo) {
+  const { call, event, ids, hold, sell, page, preview, open, press, read, row } = await theatre(demo, 'Old Mill');
+  await sell();
+  const buyer = { name: 'Ben Okri', phone: '+43 660 1234567' };
+  await call('POST', '/orders', { holds: [await hold(1)], buyer, payment: { method: 'box_office', kind: 'cash' } });
+  const barn = await call('POST', '/venues', { name: 'The Barn', zone: 'Europe/Vienna' });
+  const sections = [{ name: 'Stalls', rows: 4, seats: 10, categories: [{ category: 'Stalls' }] }];
+  const plan = await call('POST', `/venues/${barn.id}/plans/generate`, { name: 'Hayloft', sections });
+
+  await open(`dates/${event.id}`);
+  await page.locator(`[data-date=${ids[0]}]`).getByRole('checkbox').check();
+  await press('Venue…');
+  await page.getByLabel('Venue and seating plan').selectOption({ label: 'The Barn: Hayloft' });
+  await row(ids[0], 'ready').getByText('Its customers are told.').waitFor();
+  await preview.getByText('New venue: The Seagull').waitFor();
+  await preview.getByText('Ben Okri').waitFor();
+  await checkViews(page, 'change-venue');
+  await preview.getByRole('button', { name: /^(Change|Apply)/ }).click();
+  await until('it has moved', async () => (await read(ids[0])).plan === plan.id);
+
+  await open(`house/${ids[0]}`);
+  await page.locator('[data-call=to_ring]', { hasText: /Ben Okri.*Now: Stalls, Row A, Seat 2/s }).waitFor();
+}
+
 export const changes = (demo) => ({
+  'changes: a performance moves to another venue, and its customers are told or rung': () => anotherVenue(demo),
   'changes: saving prices spares the matinee, and an event is published in one step': () => pricesAndPublishing(demo),
   'changes: a clash is shown before dates move, and a cancellation is undone': () => postponingAndCancelling(demo),
   'changes: a plan moves neither sold seats nor the whole season unasked': () => seatingPlans(demo),

@@ -11,7 +11,7 @@ use booking::finance::bank_transfers::transfers;
 use booking::ids::{OrderId, ShowtimeId};
 use booking::messages::showtime::ScheduleChange;
 use booking::messages::{Message, MessageKind};
-use booking::selling::reservations;
+use booking::selling::reservations::ReservationMessageKind::{Changed, Confirmed, Released};
 use booking::selling::waitlist::{EntryState, WaitlistMessageKind};
 use documents::time;
 
@@ -45,9 +45,7 @@ impl Deferrable {
     #[expect(clippy::wildcard_enum_match_arm, reason = "a message goes out at once unless it is listed here")]
     fn for_message(state: &State, kind: &MessageKind, now_ms: u64) -> Option<Self> {
         match kind {
-            MessageKind::Reservation(message) if message.kind == reservations::ReservationMessageKind::Confirmed => {
-                None
-            }
+            MessageKind::Reservation(message) if matches!(message.kind, Confirmed | Changed | Released) => None,
             MessageKind::Reservation(message) => {
                 let ends_at_ms = state
                     .reservation(message.hold)
@@ -67,6 +65,7 @@ impl Deferrable {
             MessageKind::Refund(order, _) | MessageKind::RefundByGiftOrBank(order, _) => {
                 Self::for_order(state, *order).filter(|found| found.showtime.details.state == ShowtimeState::Cancelled)
             }
+            MessageKind::PlacesChanged(change) => Self::for_order(state, change.order),
             MessageKind::TicketsVoided(order, _)
             | MessageKind::Reseated(order, _)
             | MessageKind::InvoiceDue(order, _)

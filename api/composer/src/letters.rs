@@ -141,7 +141,7 @@ impl Composer {
             content.cards.iter_mut().for_each(|card| card.dates.clear());
         } else if let MessageKind::Showtime(change) = kind {
             content.before = schedule_paragraphs(state, change, content.language)?;
-        } else if let MessageKind::Reseated(..) = kind {
+        } else if let MessageKind::Reseated(..) | MessageKind::PlacesChanged(_) = kind {
             content.before = vec![texts.reseated.to_owned()];
         } else if matches!(kind, MessageKind::Member(about) if about.news == MemberNews::Card) {
             content.before = vec![texts.member.to_owned()];

@@ -89,17 +89,14 @@ pub fn variable_names(occasion: Occasion) -> impl Iterator<Item = &'static str> 
         Occasion::Refund => &["order", "amount", "reason", "cash", "late"],
         Occasion::PaymentFailed => &["order", "declined", "cancelled", "until"],
         Occasion::Transferred => &["giver"],
-        Occasion::Moved => &["order", "planned", "reason"],
+        Occasion::Moved => &["order", "planned", "same_day", "reason"],
+        Occasion::Reseated => &["former_venue", "renamed"],
         Occasion::Postponed | Occasion::Cancelled => &["order", "reason"],
         Occasion::WaitlistOffered => &["until"],
         Occasion::WaitlistInvited | Occasion::WaitlistEnding => &["until", "waits_for"],
         Occasion::WaitlistLapsed => &["waits_for", "still_waits"],
         Occasion::Letter => &["salutation", "title", "subject", "renewal"],
-        Occasion::Void
-        | Occasion::Reseated
-        | Occasion::WaitlistConfirm
-        | Occasion::WaitlistJoined
-        | Occasion::Thanks => &[],
+        Occasion::Void | Occasion::WaitlistConfirm | Occasion::WaitlistJoined | Occasion::Thanks => &[],
     };
     let usual: &[&str] = if occasion == Occasion::Letter {
         &["name", "house"]

@@ -125,9 +125,9 @@ pub struct ParsedPlan(Plan);
 
 impl ParsedPlan {
     /// A copy of a plan in which the areas have these capacities. A plan that was named after them is renamed.
-    pub fn with_capacities(plan: &Plan, capacities: &[AreaQuantity]) -> Result<Self, Error> {
+    pub fn with_capacities(plan: &Plan, capacities: &[AreaQuantity], original: Option<PlanId>) -> Result<Self, Error> {
         let name = |plan: &Plan| generate::name_from_areas(plan.areas.iter().map(|area| (&*area.name, area.capacity)));
-        let mut changed = plan.clone();
+        let mut changed = Plan { capacity_of: booking::Added(original), ..plan.clone() };
         for wanted in capacities {
             if let Some(area) = changed.areas.get_mut(usize::from(wanted.area)) {
                 area.capacity = wanted.quantity;
@@ -210,6 +210,7 @@ fn empty(raw: &RawPlan) -> Result<Plan, PlanError> {
         by_id: Vec::new(),
         extra: extra_json(raw.extra.clone()),
         created_at_ms: 0,
+        capacity_of: booking::Added(None),
     })
 }
 

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use booking::State;
 use booking::catalogue::plans::Plan;
-use booking::catalogue::{Event, EventState, Showtime, ShowtimeState, Venue, Visibility};
+use booking::catalogue::{Event, EventState, Showtime, Venue, Visibility};
 use booking::ids::{EventId, PlanId, ShowtimeId, VenueId};
 
 use crate::http::caller::Caller;
@@ -25,7 +25,7 @@ pub(crate) fn showtime_is_public(state: &State, showtime: &Showtime) -> bool {
 
 /// As [`showtime_is_public`]. `event` must be the showtime's event.
 pub(crate) fn is_public(event: &Event, showtime: &Showtime) -> bool {
-    showtime.details.state != ShowtimeState::Draft && event_is_public(event)
+    !showtime.is_private() && event_is_public(event)
 }
 
 /// Whether everybody may see the plan, which is the case if a public showtime uses it.
@@ -50,7 +50,7 @@ pub(crate) fn lists_event(caller: &Caller, event: &Event) -> bool {
 
 /// Whether the showtime appears in lists for this caller. `event` must be the showtime's event.
 pub(crate) fn lists_showtime(caller: &Caller, event: &Event, showtime: &Showtime) -> bool {
-    let is_listed = event_is_listed(event) && showtime.details.state != ShowtimeState::Draft;
+    let is_listed = event_is_listed(event) && !showtime.is_private();
     is_listed || caller.can_see_unpublished(showtime.organization)
 }
 

@@ -11,6 +11,7 @@ pub const OF_API: &[&str] = &[
     "after-backup",
     "bad-time-zone",
     "calls-outstanding",
+    "changed-meanwhile",
     "contract-running",
     "country-not-served",
     "empty-series",

@@ -112,7 +112,7 @@ fn event_of<'a>(app: &App, state: &'a State, token: &str) -> Option<&'a Event> {
 }
 
 fn showtime_figures(state: &State, showtime: &Showtime) -> Option<ShowtimeFiguresJson> {
-    let details = Some(&showtime.details).filter(|details| details.state != ShowtimeState::Draft)?;
+    let details = Some(&showtime.details).filter(|_| !showtime.is_private())?;
     let counts = state.inventory(showtime.id).map(|inventory| inventory.total()).unwrap_or_default();
     Some(ShowtimeFiguresJson {
         starts_at: Time(details.starts_at_ms),

@@ -262,6 +262,8 @@ pub struct Showtime {
     pub choice_withdrawn: Added<(), 10>,
     /// Use [`Showtime::schedule_changed_at_ms`] to read it.
     pub rescheduled_at_ms: Added<u64, 11>,
+    /// Set while it is called off, if it was a draft until then. Use [`Showtime::is_private`] to read it.
+    pub was_draft: Added<(), 13>,
 }
 
 /// A change of a showtime's start time.
@@ -274,6 +276,11 @@ pub struct Moved {
 }
 
 impl Showtime {
+    /// Whether only staff may see it.
+    pub fn is_private(&self) -> bool {
+        self.details.state == ShowtimeState::Draft || self.was_draft.is_some()
+    }
+
     pub fn is_called_off(&self) -> bool {
         matches!(self.details.state, ShowtimeState::Cancelled | ShowtimeState::Postponed)
     }

@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::command::rejection::PlanDefect;
 use crate::ids::{OrganizationId, PlanId, VenueId};
-use crate::limits;
 use crate::selling::orders::TicketPlace;
 use crate::store::digest;
+use crate::{Added, limits};
 
 /// The bit flags in [`Seat::attributes`].
 pub mod attribute {
@@ -170,6 +170,18 @@ pub struct Plan {
     /// Unrecognized fields of the imported plan file, as a JSON object; empty if there are none.
     pub extra: Box<str>,
     pub created_at_ms: u64,
+    /// The plan of which this is a copy with other capacities. It is for some showtimes only, and no new version.
+    pub capacity_of: Added<PlanId, 13>,
+}
+
+/// What a ticket or a reservation tells its holder about a place.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct PlaceFacts<'a> {
+    venue: VenueId,
+    /// A seat's section, row and number, or an area's name.
+    name: [&'a str; 3],
+    /// The bits of [`attribute`] that tickets name.
+    attributes: u8,
 }
 
 impl Plan {
@@ -231,6 +243,20 @@ impl Plan {
         let row = self.row_of(seat);
         let section = row.and_then(|r| self.sections.get(r.section as usize)).map_or("", |s| &s.name);
         [section, " ", row.map_or("", |r| &r.label), "-", &seat.number].concat()
+    }
+
+    /// `None` if the plan has no such place.
+    pub fn facts(&self, place: TicketPlace) -> Option<PlaceFacts<'_>> {
+        let (name, attributes) = match place {
+            TicketPlace::Area(area) => ([&*self.areas.get(usize::from(area))?.name, "", ""], 0),
+            TicketPlace::Seat(_) => {
+                let seat = self.seat_at(place)?;
+                let row = self.row_of(seat)?;
+                let section = self.sections.get(usize::from(row.section))?;
+                ([&*section.name, &*row.label, &*seat.number], seat.attributes & !attribute::AISLE)
+            }
+        };
+        Some(PlaceFacts { venue: self.venue, name, attributes })
     }
 
     /// The run of adjacent seats that contains a seat, found by binary search.

@@ -219,6 +219,7 @@ pub(crate) fn insert(
         choice: Added(None),
         choice_withdrawn: Added(None),
         rescheduled_at_ms: Added(None),
+        was_draft: Added(None),
         version: cx.at.index,
         created_at_ms: cx.now_ms,
         changed_at_ms: cx.now_ms,
@@ -297,7 +298,7 @@ pub(super) fn check_update(
     }
     let inventory = state.inventory(showtime.id).ok_or(Rejection::NotFound(Resource::Showtime))?;
     let used = inventory.total().get(PlaceState::Free) != inventory.total().total();
-    if used && details.state == ShowtimeState::Draft && was != ShowtimeState::Draft {
+    if used && details.state == ShowtimeState::Draft && !showtime.is_private() {
         return Err(Conflict::ShowtimeInUse.into());
     }
     if used {
@@ -353,9 +354,11 @@ pub(super) fn apply_update(
     };
     let schedule_change = messages::showtime::schedule_change(showtime, details, cx.now_ms);
     let has_new_call_list = schedule_change.is_some() && state.follows(rules_version::FRONT_OF_HOUSE);
+    let stays_private = showtime.is_private() && state.follows(rules_version::PRIVATE_DRAFTS);
     state.catalogue.showtimes.update(&mut cx.journal, id, |showtime| {
         *showtime.rescheduled_at_ms = has_new_call_list.then_some(cx.now_ms).or(*showtime.rescheduled_at_ms);
         showtime.details = details.clone();
+        *showtime.was_draft = (stays_private && showtime.is_called_off()).then_some(());
         showtime.tier_of_category = tier_of_category;
         showtime.was_offered |= details.state != ShowtimeState::Draft;
         showtime.moved = moved;

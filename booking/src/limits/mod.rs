@@ -408,6 +408,8 @@ pub const RESERVATIONS_MAX: usize = 10_000;
 pub const RESERVATION_REMINDER_MS: u64 = 86_400_000;
 /// No reminder is sent if it would come less than this before the reservation ends: an hour.
 pub const RESERVATION_REMINDER_MIN_MS: u64 = 3_600_000;
+/// How long a reservation has to stay unchanged before its holder is told of a change: two minutes.
+pub const RESERVATION_SETTLED_MS: u64 = 120_000;
 /// Tenders that one amount can be split into.
 pub const TENDERS_MAX: usize = 10;
 /// Largest amount that staff enter at the desk, in minor units.

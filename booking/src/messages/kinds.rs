@@ -18,6 +18,7 @@ use crate::ids::{
 };
 use crate::messages::contacts::{Channel, ContactId};
 use crate::messages::mailings::MailingItem;
+use crate::selling::calls::places::PlacesMessage;
 use crate::selling::memberships::notices::{MemberMessage, MemberNews};
 use crate::selling::orders::Order;
 use crate::selling::packages::renewal::RightMessage;
@@ -49,7 +50,7 @@ pub enum MessageKind {
     /// The second factor was turned off.
     SecondFactorRemoved,
     PasskeyAdded,
-    /// Tickets of an order were moved to other places. Goes to the holder of the given ticket, or else to the buyer.
+    /// Up to rules 12, for [`Self::PlacesChanged`]. Goes to the holder of the given ticket, or else to the buyer.
     Reseated(OrderId, Option<TicketId>),
     /// An update about a waitlist entry.
     Waitlist(EntryId, WaitlistMessageKind),
@@ -107,6 +108,8 @@ pub enum MessageKind {
     TicketTakenBack(OrderId, TicketId),
     /// Tells an owner that Usher has switched a webhook off.
     WebhookOff(Box<(OrganizationId, WebhookId)>),
+    /// Tickets have other places, or their places have another name, kind, view or venue.
+    PlacesChanged(Box<PlacesMessage>),
 }
 
 #[derive(Clone, Copy)]
@@ -171,6 +174,7 @@ impl MessageKind {
             Self::TicketsVoided(order, _) => row("void", Holder(*order), O::Void, &[Bulk, Lasting]),
             Self::TicketTakenBack(order, _) => row("void", Holder(*order), O::Void, &[Lasting]),
             Self::Reseated(order, ticket) => row("reseated", to(*order, *ticket), O::Reseated, &[Lasting, Sms, Push]),
+            Self::PlacesChanged(m) => row("reseated", to(m.order, m.ticket), O::Reseated, &[Bulk, Lasting, Sms, Push]),
             Self::Showtime(m) => match m.kind {
                 ScheduleChange::Moved(_) => row("moved", to(m.order, m.ticket), O::Moved, &[Bulk, Lasting, Sms]),
                 ScheduleChange::Postponed => {

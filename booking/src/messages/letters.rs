@@ -154,7 +154,8 @@ impl State {
             matches!(about.news, MemberNews::Card | MemberNews::Reminder).then_some(about.customer)
         } else if let Tickets(order) = kind {
             *self.order(*order).filter(|order| !order.season_seats().is_empty())?.customer
-        } else if matches!(kind, Invoice(..) | InvoiceDue(..) | Reseated(..) | Showtime(_) | SubscriptionCancelled(..))
+        } else if matches!(kind, Invoice(..) | InvoiceDue(..) | SubscriptionCancelled(..))
+            || matches!(kind, Reseated(..) | MessageKind::PlacesChanged(_) | Showtime(_))
         {
             *self.order(kind.order().filter(|_| !kind.is_for_holder())?)?.customer
         } else {

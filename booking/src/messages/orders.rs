@@ -49,9 +49,11 @@ pub(crate) fn notify_taken_back(state: &mut State, cx: &mut Context, order: &Ord
 }
 
 /// Notifies the buyer, and the holders of transferred tickets, that staff moved their tickets. Skips a recipient for
-/// whom the same message is still waiting.
+/// whom the same message is still waiting. Later rules leave this to `selling::calls::places`.
 pub(crate) fn notify_reseated(state: &mut State, cx: &mut Context, id: OrderId, moved: &[TicketId]) {
-    let Some(order) = state.order(id).cloned() else { return };
+    let Some(order) = state.order(id).filter(|_| !state.follows(rules_version::CHANGE_NOTICES)).cloned() else {
+        return;
+    };
     let holders = order.tickets.iter().filter(|ticket| moved.contains(&ticket.id));
     let holders = holders.filter_map(|ticket| Some((&ticket.holder.as_ref()?.email, Some(ticket.id))));
     for (to, ticket) in std::iter::once((&order.buyer.email, None)).chain(holders) {

@@ -3,7 +3,7 @@
 //! - `inventory/`: who owns each place
 //! - `best_available/`, `orphans`: choosing the best seats, and avoiding single empty seats
 //! - `holds/`, `reservations`, `orders/`: places that are kept until a deadline, kept under a name, and sold
-//! - `calls/`: whom to ring when a showtime is called off or moved, and what its buyers have chosen
+//! - `calls/`: whom to tell or ring when a showtime or somebody's places change, and what its buyers have chosen
 //! - `occupancy`: how full each showtime of an event is, and which are behind
 //! - `exchanges/`: swapping tickets for others within an order
 //! - `packages/`: showtimes that are sold together, and the season tickets for them

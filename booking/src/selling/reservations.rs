@@ -16,6 +16,7 @@ use crate::customers::linking::{self, ByCustomer, EnteredBy};
 use crate::ids::{CustomerId, HoldId, OrganizationId, ShowtimeId};
 use crate::messages::showtime::{ScheduleChange, schedule_change};
 use crate::messages::{self, MessageKind};
+use crate::selling::calls::places::FormerPlace;
 use crate::selling::calls::{self, Party};
 use crate::selling::holds::{self, Hold, HoldState};
 use crate::selling::memberships::benefits;
@@ -86,6 +87,10 @@ pub enum ReservationMessageKind {
     Moved(u64),
     /// The showtime is postponed and has no new date yet.
     Postponed,
+    /// Its places or its price have changed.
+    Changed,
+    /// It was given up before its deadline.
+    Released,
 }
 
 /// An e-mail about a reservation, with the data needed to render it after the reservation has been removed.
@@ -95,6 +100,8 @@ pub struct ReservationMessage {
     pub showtime: ShowtimeId,
     pub language: Option<Box<str>>,
     pub kind: ReservationMessageKind,
+    /// The places before a change.
+    pub former: Added<Vec<FormerPlace>, 13>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -280,8 +287,20 @@ fn set_deadline(state: &mut State, cx: &mut Context, id: HoldId, ends_at_ms: u64
 
 fn notify(state: &mut State, cx: &mut Context, hold: HoldId, kind: ReservationMessageKind) {
     let Some(reservation) = state.reservation(hold).cloned() else { return };
-    let message =
-        ReservationMessage { hold, showtime: reservation.showtime, language: reservation.buyer.language.clone(), kind };
+    cx.confirmed_reservations.extend((kind == ReservationMessageKind::Confirmed).then_some(hold));
+    notify_holder(state, cx, &reservation, kind, None);
+}
+
+pub(super) fn notify_holder(
+    state: &mut State,
+    cx: &mut Context,
+    reservation: &Reservation,
+    kind: ReservationMessageKind,
+    former: Option<Vec<FormerPlace>>,
+) {
+    let Reservation { hold, showtime, .. } = *reservation;
+    let language = reservation.buyer.language.clone();
+    let message = ReservationMessage { hold, showtime, language, kind, former: Added(former) };
     messages::enqueue(state, cx, &reservation.buyer.email, MessageKind::Reservation(Box::new(message)));
 }
 
@@ -320,6 +339,7 @@ pub(crate) fn hold_ended(state: &mut State, cx: &mut Context, hold: HoldId) {
     let Some(removed) = state.reservations.all.remove(&mut cx.journal, hold) else { return };
     cx.customers_left.extend(*removed.customer);
     calls::remove(state, cx, (removed.showtime, Party::Reservation(hold)));
+    cx.ended_reservations.push(removed);
 }
 
 pub(crate) fn set_customer(state: &mut State, cx: &mut Context, hold: HoldId, customer: Option<CustomerId>) {

@@ -2,9 +2,9 @@
 //! fail. The rules themselves are in the modules that own the records.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use smallvec::SmallVec;
 
 use crate::catalogue::{self, blocks, example, images};
 use crate::command::change::{Applied, Change};
@@ -19,7 +19,7 @@ use crate::finance::refunds::resale::{self, PlaceMove};
 use crate::finance::{gift_vouchers, lost_sales, tasks};
 use crate::identity::accounts::{self, links, sessions};
 use crate::identity::{api_keys, audit, openid, organizations, privacy};
-use crate::ids::{CustomerId, OrderId, ShowtimeId};
+use crate::ids::{CustomerId, HoldId, OrderId, ShowtimeId};
 use crate::integrations::change_feed::{self, ChangeFeed};
 use crate::integrations::webhooks::Webhooks;
 use crate::messages::{self, contacts, mailings, sale_alerts};
@@ -35,7 +35,7 @@ use crate::selling::waitlist::Waitlists;
 use crate::selling::waitlist::allocation::{self, FreedPlaces};
 use crate::selling::waitlist::extra_dates::ExtraDates;
 use crate::selling::wallets::{self, Wallets};
-use crate::selling::{extras, imports, inventory, packages, promo_codes, reservations, widget};
+use crate::selling::{calls, extras, imports, inventory, packages, promo_codes, reservations, widget};
 use crate::store::digest::Digest;
 use crate::store::legacy::records::{self as legacy, DigestOffset, SideTables};
 use crate::store::record::RecordKey;
@@ -97,6 +97,9 @@ pub(crate) struct Context {
     /// proposal has freed.
     pub(crate) to_allocate: BTreeMap<ShowtimeId, FreedPlaces>,
     pub(crate) resale_moves: Vec<PlaceMove>,
+    /// The reservations whose holders this proposal has given all their details, and those that it has ended.
+    pub(crate) confirmed_reservations: Vec<HoldId>,
+    pub(crate) ended_reservations: Vec<Arc<reservations::Reservation>>,
     /// The lost sales that want a place which this proposal has vacated.
     pub(crate) lost_sales_to_block: BTreeSet<OrderId>,
     /// When a change that is being repeated after a restore was first made.
@@ -132,7 +135,7 @@ pub struct State {
     pub(crate) blocks: blocks::Blocks,
     pub(crate) holds: holds::Holds,
     pub(crate) reservations: reservations::Reservations,
-    pub(crate) calls: crate::selling::calls::Calls,
+    pub(crate) calls: calls::Calls,
     pub(crate) orders: orders::Orders,
     pub(crate) packages: packages::Packages,
     pub(crate) renewals: packages::renewal::Renewals,
@@ -209,6 +212,8 @@ impl State {
             customers_left: Vec::new(),
             to_allocate: BTreeMap::new(),
             resale_moves: Vec::new(),
+            confirmed_reservations: Vec::new(),
+            ended_reservations: Vec::new(),
             lost_sales_to_block: BTreeSet::new(),
             original_ms: None,
             lost_customer: None,
@@ -230,6 +235,7 @@ impl State {
         while lost_sales::catching_up::follow_changes(self, &mut cx) || lost_changes::follow_orders(self, &mut cx) {
             self.run_consequences(&mut cx, request);
         }
+        calls::places::follow_changes(self, &mut cx, &request.command);
         if let Err(Rejection::Archived(_)) = reply {
             return self.finish_proposal(cx, reply, false);
         }
@@ -281,7 +287,7 @@ impl State {
         // Sized for a typical sale, to avoid reallocations.
         touched.reserve(16);
         touched.push(RecordKey::Meta);
-        Journal { digest: self.digest, legacy_offset: self.legacy_offset(), touched, replaced: SmallVec::new() }
+        Journal { digest: self.digest, legacy_offset: self.legacy_offset(), touched, ..Journal::default() }
     }
 
     /// Removes a few records that are no longer needed.

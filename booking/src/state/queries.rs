@@ -68,6 +68,7 @@ impl State {
             .chain(irreversible.map(|due_ms| due_ms.max(paused_until_ms)))
             .chain(example::removal::next_ms(self))
             .chain(reservations::next_due_ms(self))
+            .chain(calls::places::next_ms(self))
             .chain(wallets::next_due_ms(self))
             .chain(renewal::tick::next_ms(self))
             .chain(schedule::next_ms(self))

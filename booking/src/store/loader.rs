@@ -56,6 +56,7 @@ impl Loading {
     pub(crate) fn clear_journal(&mut self) {
         self.journal.touched.clear();
         self.journal.replaced.clear();
+        self.journal.former_places.clear();
     }
 }
 

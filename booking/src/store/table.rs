@@ -13,7 +13,10 @@ use smallvec::SmallVec;
 
 use containers::CowMap;
 
+use crate::catalogue::prices::places::PricedPlaces;
+use crate::ids::HoldId;
 use crate::limits;
+use crate::selling::holds::HoldState;
 use crate::state::State;
 use crate::store::buckets::BucketMap;
 use crate::store::chunks::{ChunkMap, SharedEntries};
@@ -21,6 +24,7 @@ use crate::store::digest::Digest;
 use crate::store::legacy::records::{self as legacy, DigestOffset};
 use crate::store::loader::Loading;
 use crate::store::record::{Record, RecordKey};
+use crate::store::shared::Shared;
 
 /// Tracks the changes that one proposal makes to records.
 #[derive(Debug, Clone, Default)]
@@ -34,6 +38,8 @@ pub(crate) struct Journal {
     pub(crate) touched: Vec<RecordKey>,
     /// The value before each change, for the kinds of records that the change feed reports.
     pub(crate) replaced: SmallVec<[(RecordKey, Option<Record>); 2]>,
+    /// The places of each active hold before each change.
+    pub(crate) former_places: SmallVec<[(HoldId, Shared<PricedPlaces>); 2]>,
 }
 
 /// A saved copy of a journal's digest, for [`Journal::roll_back`].
@@ -66,6 +72,11 @@ impl Journal {
                 legacy::split(before);
             }
             self.replaced.push((key, before));
+        } else if let RecordKey::Hold(id) = key
+            && let Some(Record::Hold(hold)) = before.cloned().map(V::record)
+            && hold.state == HoldState::Active
+        {
+            self.former_places.push((id, hold.places.clone()));
         }
     }
 

@@ -25,6 +25,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
     if !reply.more {
         pending::tick(state, cx);
         messages::showtime::tick(state, cx);
+        calls::places::tick(state, cx);
         sale_alerts::tick(state, cx);
         mailings::sending::tick(state, cx);
         refunds::choice::tick(state, cx);

@@ -229,6 +229,7 @@ pub(crate) fn plan(
         by_id: Vec::new(),
         extra: "".into(),
         created_at_ms: 0,
+        capacity_of: Added(None),
     };
     plan.build_index();
     plan

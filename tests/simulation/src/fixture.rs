@@ -67,6 +67,7 @@ fn plan() -> Plan {
         by_id: Vec::new(),
         extra: "".into(),
         created_at_ms: 0,
+        capacity_of: Added(None),
     };
     plan.build_index();
     plan

@@ -65,7 +65,7 @@ export class Dates {
     const year = part({ year: 'numeric' });
     const state = isHolding(s.id) ? { word: word('basket.in'), kind: 'ok' } : saleTag(s, now);
     const price = this.sells(s) && lowest(s);
-    const facts = [price && (price.amount ? say('price.from', { price: money(price, true) }) : say('price.free')), this.sells(s) && lateSaleText(s), this.venueOf(s), s.moved_from && say('moved', { from: day(s.moved_from, zone(s)) }), s.reason];
+    const facts = [price && (price.amount ? say('price.from', { price: money(price, true) }) : say('price.free')), this.sells(s) && lateSaleText(s), this.venueOf(s), s.moved_from && say('moved', { from: `${day(s.moved_from, zone(s))}, ${time(s.moved_from, zone(s))}` }), s.reason];
     return h('li.date', { key: s.id, 'data-showtime': s.id },
       h('span.day', {}, h('strong', {}, part({ day: 'numeric' }).replace(/\D/g, '')), part({ month: 'short' }), year !== String(new Date(now).getFullYear()) && ` ${year}`),
       h('span.words', {},

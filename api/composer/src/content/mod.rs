@@ -4,6 +4,7 @@
 //! - `frame`: the banner and the footer
 //! - `tickets`: the codes, the PDF and the receipt
 //! - `exchanges`: exchanges, resale, and the choice after a cancellation
+//! - `changes`: another schedule, or other places
 //! - `holders`: transferred tickets
 //! - `money`: bank transfers, gift vouchers and invoices
 //! - `lines`, `memberships`: extras and donations; a member's card, reminder and link
@@ -21,6 +22,7 @@
 //! - `examples`: sample content for the template editor
 
 mod accounts;
+pub(crate) mod changes;
 mod consent;
 mod credit;
 pub(crate) mod examples;
@@ -52,11 +54,10 @@ use booking::State;
 use booking::catalogue::{ShowtimeDetails, ShowtimeState};
 use booking::finance::books::invoices::Invoice;
 use booking::finance::money::Money;
-use booking::ids::{RefundId, TicketId};
+use booking::ids::RefundId;
 use booking::messages::contacts::{Channel, ContactId};
-use booking::messages::showtime::{ScheduleChange, ScheduleMessage};
 use booking::messages::{Message, MessageKind};
-use booking::selling::orders::{Order, OrderState, OrderStatus, Ticket, TicketPlace};
+use booking::selling::orders::{Order, OrderStatus, Ticket, TicketPlace};
 use documents::blocks::DateRow;
 use documents::calendar;
 use documents::format::Formatter;
@@ -68,7 +69,6 @@ use crate::rendering::builtin;
 use crate::templates::{self, TemplateValue};
 use crate::{Composer, Links};
 pub(crate) use frame::{Banner, Footer};
-use holders::is_held_by;
 pub(crate) use tickets::{EnclosedTickets, Stub};
 use unsubscribe::{UnsubscribeFooter, unsubscribe_footer};
 pub(crate) use visit::Section;
@@ -253,6 +253,7 @@ impl EmailContent {
             MessageKind::InvoiceDue(_, sequence) => order(&|o| o.invoice(*sequence, true)),
             MessageKind::OrderLinks(_) => order(&|o| o.order_list(message)),
             MessageKind::Reseated(_, ticket) => order(&|o| o.reseated(*ticket, to)),
+            MessageKind::PlacesChanged(change) => order(&|o| o.places_changed(change, to)),
             MessageKind::TicketsVoided(_, refund) => order(&|o| o.void(*refund, to)),
             MessageKind::TicketTakenBack(_, ticket) => order(&|o| o.taken_back(*ticket, to)),
             MessageKind::Reminder(item) => order(&|o| o.reminder(item, to)),
@@ -492,74 +493,6 @@ impl<'a> OrderContext<'a> {
         });
         content.variables.push(("until", offer_end.unwrap_or_default().into()));
         content
-    }
-
-    fn reseated(&self, ticket: Option<TicketId>, to: &str) -> Option<EmailContent> {
-        let Some(id) = ticket else {
-            let has_valid_tickets = self.order.tickets.iter().any(Ticket::is_valid);
-            return has_valid_tickets.then(|| self.with_season_tickets(self.buyers_tickets(|_| true)));
-        };
-        let ticket = self.order.ticket(id).filter(|ticket| ticket.is_valid() && is_held_by(ticket, to))?;
-        Some(self.holder_content(ticket))
-    }
-
-    fn showtime_changed(&self, change: &ScheduleMessage, to: &str) -> Option<EmailContent> {
-        let view = self.showtimes.iter().find(|view| view.showtime.id == change.showtime)?;
-        let details = &view.showtime.details;
-        let is_current = match change.kind {
-            ScheduleChange::Moved(_) => !matches!(details.state, ShowtimeState::Cancelled | ShowtimeState::Postponed),
-            ScheduleChange::Postponed => details.state == ShowtimeState::Postponed,
-            ScheduleChange::Cancelled => details.state == ShowtimeState::Cancelled,
-        };
-        if is_current && self.order.state == OrderState::Pending {
-            return self.unpaid_showtime_changed(view, change.kind);
-        }
-        let is_for_buyer = change.ticket.is_none();
-        // The tickets of a cancelled showtime may have been refunded before this e-mail is rendered.
-        let concerns = |t: &Ticket| {
-            let is_for_showtime =
-                self.order.parts.get(usize::from(t.part)).is_some_and(|part| part.showtime == change.showtime);
-            is_for_showtime
-                && (t.is_paid_for() || (change.kind == ScheduleChange::Cancelled && !self.order.was_exchanged(t)))
-                && (is_for_buyer || is_held_by(t, to))
-        };
-        let first = self.order.tickets.iter().find(|ticket| concerns(ticket)).filter(|_| is_current)?;
-        let mut content = if is_for_buyer {
-            let refunds = if change.kind == ScheduleChange::Cancelled { None } else { self.refund_section(concerns) };
-            let content = self.buyer_content(self.texts.buttons.view_order, concerns);
-            EmailContent { calendar: self.calendar(), refunds, ..content }
-        } else {
-            let name = first.holder.as_ref().map(|holder| &*holder.name).unwrap_or_default();
-            let link = Some((self.texts.buttons.show_ticket, self.ticket_link(first)));
-            EmailContent { link, ..self.ticket_content(name, concerns) }
-        };
-        let evenings = || self.order.tickets.iter().filter(|ticket| self.order.share_of(ticket).is_some());
-        let keeps_card = is_for_buyer
-            && change.kind == ScheduleChange::Cancelled
-            && evenings().any(concerns)
-            && evenings().any(|one| one.is_valid() && !concerns(one));
-        let (heading, card_stays) = (self.texts.termination.subscription, self.texts.season.card_stays);
-        let card = keeps_card.then(|| Section { heading, lines: vec![card_stays.to_owned()], link: None });
-        if let Some(choice) = view.showtime.choice.as_ref().filter(|_| is_for_buyer) {
-            return Some(EmailContent { refunds: card, ..self.with_choice(content, view, choice) });
-        }
-        content.refunds = content.refunds.take().or(card);
-        if is_for_buyer && view.showtime.choice_withdrawn.is_some() && view.showtime.refunding.is_none() {
-            content.refunds = Some(self.withdrawn_choice(content.refunds.take()));
-        }
-        if change.kind == ScheduleChange::Moved(details.starts_at_ms) {
-            // The template speaks of a new date, so it cannot be used when the date stays.
-            let (email, planned) = (self.texts.going_ahead, self.format_time(view, details.starts_at_ms));
-            let [subject, text] =
-                [email.subject, email.text].map(|text| fill(text, &[("event", view.title()), ("planned", &planned)]));
-            let before = self.greeting().into_iter().filter(|_| is_for_buyer).chain([text]).collect();
-            return Some(EmailContent { subject, before, skips_template: true, ..content });
-        }
-        content.variables.push(("reason", (&*details.reason).into()));
-        if let ScheduleChange::Moved(from_ms) = change.kind {
-            content.variables.push(("planned", self.format_time(view, from_ms).into()));
-        }
-        Some(content)
     }
 }
 

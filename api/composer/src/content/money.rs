@@ -141,6 +141,9 @@ impl OrderContext<'_> {
     pub(super) fn unpaid_showtime_changed(&self, view: &ShowtimeView, change: ScheduleChange) -> Option<EmailContent> {
         let (texts, details) = (&self.texts.unpaid, &view.showtime.details);
         let (text, planned_ms) = match change {
+            ScheduleChange::Moved(from_ms) if super::changes::is_same_day(details, from_ms) => {
+                (texts.new_time, from_ms)
+            }
             ScheduleChange::Moved(from_ms) => (texts.moved, from_ms),
             ScheduleChange::Postponed => (texts.postponed, details.starts_at_ms),
             ScheduleChange::Cancelled => return None,

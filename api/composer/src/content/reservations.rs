@@ -7,14 +7,15 @@ use booking::selling::reservations::{ReservationMessage, ReservationMessageKind}
 use documents::showtime_view::ShowtimeView;
 use translations::{EmailText, fill};
 
+use super::changes::{former_card, is_same_day};
 use super::waitlist::places;
 use super::{Card, EmailContent, texts_and_formatter};
 
-/// The content of a reservation e-mail. `None` if the reservation has since ended, unless the e-mail announces a
-/// cancelled showtime.
+/// The content of a reservation e-mail. `None` if the reservation has since ended, unless the e-mail says so.
 pub(super) fn content(state: &State, message: &ReservationMessage) -> Option<EmailContent> {
     let reservation = state.reservation(message.hold);
-    if reservation.is_none() && message.kind != ReservationMessageKind::Cancelled {
+    let is_ending = matches!(message.kind, ReservationMessageKind::Cancelled | ReservationMessageKind::Released);
+    if reservation.is_none() && !is_ending {
         return None;
     }
     let hold = reservation.and_then(|reserved| state.hold(reserved.hold));
@@ -27,6 +28,11 @@ pub(super) fn content(state: &State, message: &ReservationMessage) -> Option<Ema
         ReservationMessageKind::Confirmed => texts.reservation.confirmed,
         ReservationMessageKind::Ending => texts.reservation.ends_soon,
         ReservationMessageKind::Cancelled => texts.reservation.cancelled,
+        ReservationMessageKind::Changed => texts.reservation.changed,
+        ReservationMessageKind::Released => texts.reservation.released,
+        ReservationMessageKind::Moved(from_ms) if !is_postponed && is_same_day(details, from_ms) => {
+            texts.reservation.new_time
+        }
         ReservationMessageKind::Moved(_) if !is_postponed => texts.reservation.moved,
         ReservationMessageKind::Postponed if is_postponed => texts.reservation.postponed,
         ReservationMessageKind::Moved(_) | ReservationMessageKind::Postponed => return None,
@@ -46,12 +52,14 @@ pub(super) fn content(state: &State, message: &ReservationMessage) -> Option<Ema
     lines.extend(
         hold.map(|hold| formatter.format_money(Money { amount: hold.places.total(), currency: hold.places.currency })),
     );
+    let card = Card { title: view.title().to_owned(), lines, ..Card::default() };
+    let former = message.former.as_ref().and_then(|former| former_card(state, &view, former, (texts, formatter)));
     Some(EmailContent {
         language: texts.language,
         from: state.organization(view.showtime.organization)?.name.to_string(),
         subject: fill(subject, &[("event", view.title())]),
         before: greeting.into_iter().chain([text]).chain(reason).collect(),
-        cards: vec![Card { title: view.title().to_owned(), lines, ..Card::default() }],
+        cards: [card].into_iter().chain(former).collect(),
         ..EmailContent::default()
     })
 }

@@ -66,11 +66,14 @@ fn sentence(state: &State, kind: &MessageKind, content: &EmailContent, has_link:
             return Some(format!("{}. {notice}", content.subject));
         }
         (if has_link { texts.short.tickets } else { texts.short.tickets_without_link }, card.lines.first()?.clone())
-    } else if let MessageKind::Reseated(..) = kind {
+    } else if let MessageKind::Reseated(..) | MessageKind::PlacesChanged(_) = kind {
         (texts.short.reseated, card.lines.last()?.clone())
     } else if let MessageKind::Showtime(change) = kind {
         let details = &state.showtime(change.showtime)?.details;
         let text = match change.kind {
+            ScheduleChange::Moved(from_ms) if crate::content::changes::is_same_day(details, from_ms) => {
+                texts.short.new_time
+            }
             ScheduleChange::Moved(_) => texts.short.moved,
             ScheduleChange::Postponed => texts.short.postponed,
             ScheduleChange::Cancelled => texts.short.cancelled,

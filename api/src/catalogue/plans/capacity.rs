@@ -3,7 +3,7 @@
 
 use axum::extract::State as AxumState;
 use booking::ids::PlanId;
-use booking::limits;
+use booking::{limits, rules_version};
 use plan_import::ParsedPlan;
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -25,7 +25,8 @@ pub(crate) struct CapacityBody {
 
 #[utoipa::path(post, path = "/api/v1/plans/{plan}/capacity", tag = "Seating",
     summary = "Get a version of a plan with other capacities",
-    description = "Changes no showtime: give them the returned plan.", request_body = CapacityBody,
+    description = "Changes no showtime: give them the returned plan. It has `capacity_of`, and is not offered for new \
+        showtimes.", request_body = CapacityBody,
     responses((status = 201, description = "A new version", body = PlanJson),
         (status = 200, description = "A version that the venue already has", body = PlanJson)))]
 pub(crate) async fn change(
@@ -43,7 +44,8 @@ pub(crate) async fn change(
         let detail = format!("expected 1 to {max} places, in an area that already has some");
         return Err(Kind::RuleViolated.detail(detail).with("pointer", format!("/areas/{nth}")));
     }
-    let changed = app.catalogue.plan_pool.run(move || ParsedPlan::with_capacities(&plan, &areas)).await??;
+    let original = app.cluster.state().follows(rules_version::OWN_CAPACITIES).then(|| plan.capacity_of.unwrap_or(id));
+    let changed = app.catalogue.plan_pool.run(move || ParsedPlan::with_capacities(&plan, &areas, original)).await??;
     let same = app.cluster.state().plans().find(|plan| plan.venue == venue && plan.hash == changed.hash()).cloned();
     match same {
         Some(plan) => ApiResponse::ok(&view(&plan, Some(plan.id), None)),

@@ -59,6 +59,10 @@ pub(crate) struct PlanJson {
     venue: VenueId,
     #[schema(value_type = String)]
     name: Box<str>,
+    /// The plan of which this is a copy with other capacities. It is for some showtimes only, and no new version.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    capacity_of: Option<PlanId>,
     /// Identifies the content of the plan.
     hash: String,
     /// Number of seats plus the capacity of all areas.
@@ -150,6 +154,7 @@ pub(crate) fn view(plan: &Plan, id: Option<PlanId>, warnings: Option<Vec<String>
         organization: plan.organization,
         venue: plan.venue,
         name: plan.name.clone(),
+        capacity_of: *plan.capacity_of,
         hash: hex::encode(plan.hash),
         places: plan.places(),
         seats: plan.seats.len(),

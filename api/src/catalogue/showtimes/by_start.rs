@@ -38,6 +38,9 @@ const RUNNING_MAX_MS: u64 = 31 * DAY_MS;
 pub(crate) struct ListedShowtimeJson {
     #[serde(flatten)]
     showtime: ShowtimeJson,
+    /// `true` if somebody's places have changed, so that its list of calls may have people to ring.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    places_changed: Option<bool>,
     #[schema(value_type = String, examples("Hamlet"))]
     title: Box<str>,
     event_state: EventStateJson,
@@ -112,6 +115,8 @@ impl ListedShowtime {
         let counts = state.inventory(id).map(|inventory| inventory.total()).unwrap_or_default();
         ListedShowtimeJson {
             showtime: view(app, state, &showtime, caller.can_see_unpublished(organization), now_ms),
+            places_changed: (caller.can_read_orders(organization) && state.places_changed_at_ms(id).is_some())
+                .then_some(true),
             title: event.details.title.clone(),
             event_state: EventStateJson::from_state(event.details.state),
             venue_name: venue.details.name.clone(),

@@ -189,6 +189,9 @@ pub(crate) struct ShowtimeJson {
     /// The end, if it runs for several days. An evening that is over by six the next morning does not.
     #[serde(skip_serializing_if = "Option::is_none")]
     runs_until: Option<Time>,
+    /// `true` if it was a draft when it was cancelled or postponed. Only staff see it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    was_draft: Option<bool>,
     /// When the doors open, if the organization has set `doors_minutes`.
     #[serde(skip_serializing_if = "Option::is_none")]
     doors_at: Option<Time>,
@@ -384,6 +387,7 @@ pub(crate) fn view(app: &App, state: &booking::State, s: &Showtime, is_staff: bo
         local_starts_at: time::format_local(s.details.starts_at_ms, &s.details.zone),
         local_ends_at: s.details.ends_at_ms.map(|end| time::format_local(end, &s.details.zone)),
         runs_until: time::runs_until_ms(&s.details).map(Time),
+        was_draft: s.was_draft.map(|()| true),
         doors_at: (doors_ms > 0).then(|| Time(s.details.starts_at_ms.saturating_sub(doors_ms))),
         moved_from: s.moved.map(|moved| Time(moved.from_ms)),
         moved_at: s.moved.map(|moved| Time(moved.at_ms)),

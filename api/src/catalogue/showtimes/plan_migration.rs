@@ -160,11 +160,12 @@ pub(super) fn details_for_plan(
 }
 
 #[utoipa::path(post, path = "/api/v1/showtimes/{showtime}/plan", tag = "Seating",
-    summary = "Move a showtime to another version of its seating plan",
+    summary = "Move a showtime to another seating plan or venue",
     description = "Matches held, sold and blocked seats by ID, or by section, row and number if the ID no longer \
         exists; areas by ID or name. All or nothing: 409 `conflict` if any of them would disappear or change its \
         price tier. `lost`, `repriced` and `areas` then name the first hundred. Clients of the live feed are told to \
-        load the plan again. With `dry_run`, nothing is changed.", request_body = MigrationBody,
+        load the plan again, and whoever's ticket or reservation reads differently gets a message. With \
+        `dry_run`, nothing is changed.", request_body = MigrationBody,
     responses((status = 200, description = "The showtime; with `dry_run`, what would change", body = MigrationResponseJson)))]
 pub(crate) async fn change(
     AxumState(app): AxumState<App>,

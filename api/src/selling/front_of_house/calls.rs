@@ -12,6 +12,8 @@ use booking::messages::{DeliveryStatus, NO_LONGER_RELEVANT};
 use booking::selling::calls::Party;
 use booking::selling::calls::list::{Callee, Outcome};
 use booking::selling::orders::{BookingReference, Order};
+use documents::format::Formatter;
+use documents::showtime_view::ShowtimeView;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -97,6 +99,9 @@ pub(crate) struct CallJson {
     customer: Option<CustomerId>,
     note: String,
     places: u32,
+    /// Their places in their own language, if those have changed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    new_places: Vec<String>,
     /// Empty for a reservation.
     outcomes: Vec<OutcomeCountJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -111,6 +116,12 @@ fn was_refused(state: &State, order: &Order) -> bool {
         state.messages_of_order(order.id).filter(|message| message.to.eq_ignore_ascii_case(&order.buyer.email));
     let latest = own.next_back().map(|message| &message.delivery);
     matches!(latest, Some(DeliveryStatus::Failed { reason, .. }) if &**reason != NO_LONGER_RELEVANT)
+}
+
+fn new_places(state: &State, callee: &Callee<'_>) -> Option<Vec<String>> {
+    let view = ShowtimeView::current(state, callee.new_places.first().map(|_| callee.showtime)?)?;
+    let formatter = Formatter::for_language(callee.buyer.language.as_deref());
+    Some(formatter.format_places(&view, callee.new_places.iter().copied()))
 }
 
 impl CallJson {
@@ -141,6 +152,7 @@ impl CallJson {
             customer: callee.customer,
             note: callee.note.to_owned(),
             places: callee.places,
+            new_places: new_places(state, callee).unwrap_or_default(),
             outcomes: OutcomeCountJson::sum([&callee.outcomes]),
             rung_at: callee.rung.map(|rung| Time(rung.at_ms)),
             rung_by: callee.rung.and_then(|rung| state.actor_name(rung.by)).map(str::to_owned),
@@ -162,7 +174,8 @@ struct CountsJson {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = CallList)]
 struct ListJson {
-    /// When the showtime was last cancelled, postponed, moved or brought back. Without it, the list is empty.
+    /// When the showtime was last cancelled, postponed, moved or brought back, or somebody's places changed. Without
+    /// it, the list is empty.
     changed_at: Option<Time>,
     counts: CountsJson,
     /// What has become of the tickets that were valid then.
@@ -178,7 +191,7 @@ fn call_list(state: &State, id: ShowtimeId, sends_email: bool) -> Option<ListJso
     items.sort_by_cached_key(|call| search::names::key(&call.name));
     let count = |status| items.iter().filter(|call| call.status == status).count();
     Some(ListJson {
-        changed_at: showtime.schedule_changed_at_ms().map(Time),
+        changed_at: showtime.schedule_changed_at_ms().max(state.places_changed_at_ms(id)).map(Time),
         counts: CountsJson {
             to_ring: count(StatusJson::ToRing),
             no_contact: count(StatusJson::NoContact),
@@ -214,7 +227,7 @@ struct CallsQuery {
 }
 
 #[utoipa::path(get, path = "/api/v1/showtimes/{showtime}/calls", tag = "Desk and books",
-    summary = "List whom to ring about a change of date",
+    summary = "List whom to ring about a change of date or places",
     description = "Reservations that a cancellation has ended stay on the list until 30 days after the showtime.",
     params(("counts_only" = Option<bool>, Query, description = "Leave `items` empty")),
     responses((status = 200, description = "The list", body = ListJson)))]

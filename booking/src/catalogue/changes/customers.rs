@@ -13,7 +13,7 @@ use crate::messages::contacts::Channel;
 use crate::messages::showtime::ScheduleChange;
 use crate::messages::{Message, MessageKind};
 use crate::operations::archive::ArchiveKey;
-use crate::selling::orders::{Buyer, Order, OrderState, Ticket};
+use crate::selling::orders::{Buyer, Order, OrderState, Ticket, TicketPlace};
 use crate::state::State;
 use crate::{Change, Position, Proposal};
 
@@ -50,14 +50,24 @@ fn paid_tickets(order: &Order, is_wanted: impl Fn(ShowtimeId) -> bool) -> Vec<Ti
 
 impl Customers {
     pub fn of<'a>(state: &State, rows: impl IntoIterator<Item = &'a Row>, refunds: CancellationRefunds) -> Self {
-        let notices: BTreeMap<_, _> = rows.into_iter().filter_map(|row| Some((row.before.id, row.notice?))).collect();
-        let orders = notices.keys().flat_map(|id| state.orders_of_showtime(*id)).map(|order| (order.id, order));
-        let mut buyers: Vec<&Buyer> =
-            notices.keys().flat_map(|id| state.reservations_at(*id, HoldId(0))).map(|found| &found.buyer).collect();
+        let concerns_anybody = |row: &&Row| row.notice.is_some() || !row.changed_places.is_empty();
+        let rows: BTreeMap<_, _> = rows.into_iter().filter(concerns_anybody).map(|row| (row.before.id, row)).collect();
+        let notices: BTreeMap<_, _> = rows.iter().filter_map(|(id, row)| Some((*id, row.notice?))).collect();
+        let is_reached = |id: ShowtimeId, place: TicketPlace| {
+            rows.get(&id).is_some_and(|row| row.notice.is_some() || row.changed_places.contains(&place))
+        };
+        let orders = rows.keys().flat_map(|id| state.orders_of_showtime(*id)).map(|order| (order.id, order));
+        let reserved = rows.keys().flat_map(|id| state.reservations_at(*id, HoldId(0))).filter(|found| {
+            let hold = state.hold(found.hold);
+            hold.is_some_and(|hold| hold.places.units().any(|unit| is_reached(hold.showtime, unit.place)))
+        });
+        let mut buyers: Vec<&Buyer> = reserved.map(|found| &found.buyer).collect();
         let (mut found, mut addresses) = (Self { reservations: buyers.len(), ..Self::default() }, BTreeSet::new());
         for order in orders.collect::<BTreeMap<_, _>>().into_values().filter(|order| order.exchange_order.is_none()) {
-            let (tickets, is_pending) =
-                (paid_tickets(order, |id| notices.contains_key(&id)), order.state == OrderState::Pending);
+            let mut tickets = paid_tickets(order, |id| rows.contains_key(&id));
+            tickets.retain(|ticket| order.part_of(ticket).is_some_and(|part| is_reached(part.showtime, ticket.place)));
+            let is_pending =
+                order.state == OrderState::Pending && order.each_showtime().any(|id| notices.contains_key(&id));
             if is_pending || !tickets.is_empty() {
                 buyers.push(&order.buyer);
             }
@@ -115,7 +125,9 @@ impl Preview {
                 let Some(email) = copy.message(queued).filter(|m| m.channel() == Channel::Email).cloned() else {
                     continue;
                 };
-                if matches!(&email.kind, MessageKind::Showtime(about) if about.showtime == id) {
+                if matches!(&email.kind, MessageKind::Showtime(about) if about.showtime == id)
+                    || matches!(email.kind, MessageKind::PlacesChanged(_))
+                {
                     return Some((copy, email));
                 }
                 let is_unpaid = |order| state.awaiting_transfers_at(id).any(|awaited| awaited == order);

@@ -18,10 +18,11 @@ use super::{Showtime, ShowtimeDetails};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, CancellationRefunds, ChangeShowtimes, text};
 use crate::ids::{OrganizationId, ShowtimeId};
-use crate::limits;
 use crate::messages::showtime::{ScheduleChange, schedule_change};
+use crate::selling::orders::TicketPlace;
 use crate::state::{Context, State};
 use crate::store::digest;
+use crate::{limits, rules_version};
 use warnings::Warning;
 
 /// What staff ask of one showtime.
@@ -49,6 +50,8 @@ pub struct Row {
     pub is_included: bool,
     /// What its customers are told.
     pub notice: Option<ScheduleChange>,
+    /// The places in use that would read differently, by their numbers before the change.
+    pub changed_places: BTreeSet<TicketPlace>,
     /// Whether it takes effect only after the time for undoing it.
     pub is_delayed: bool,
     is_decided: bool,
@@ -61,6 +64,14 @@ pub struct Preview {
     pub refunds: CancellationRefunds,
 }
 
+fn changed_places(state: &State, before: &Showtime, checked: &CheckedUpdate) -> BTreeSet<TicketPlace> {
+    let migration = checked.migration.as_ref().filter(|_| state.follows(rules_version::CHANGE_NOTICES));
+    let Some((migration, old)) = migration.zip(state.plan(before.details.plan)) else { return BTreeSet::new() };
+    let seats = migration.seats.iter().map(|(from, to)| (TicketPlace::Seat(*from), TicketPlace::Seat(*to)));
+    let areas = migration.areas.iter().map(|(from, to)| (TicketPlace::Area(*from), TicketPlace::Area(*to)));
+    seats.chain(areas).filter(|(from, to)| old.facts(*from) != checked.plan.facts(*to)).map(|(from, _)| from).collect()
+}
+
 impl Row {
     fn new(state: &State, organization: OrganizationId, edit: ShowtimeEdit, now_ms: u64) -> Result<Self, Rejection> {
         let (before, after) = (find(state, edit.id, organization)?.clone(), edit.details);
@@ -68,7 +79,9 @@ impl Row {
         let is_delayed = pending::is_delayed(state, &before, notice);
         let checked =
             pending::check(&before, &after, is_delayed).and_then(|()| check_update(state, &before, &after, true));
-        let warnings = checked.as_ref().map(|ok| warnings::of(state, &before, &after, ok, now_ms)).unwrap_or_default();
+        let changed_places = checked.as_ref().map(|ok| changed_places(state, &before, ok)).unwrap_or_default();
+        let warnings = checked.as_ref().map(|ok| warnings::of(state, &before, &after, (ok, &changed_places), now_ms));
+        let warnings = warnings.unwrap_or_default();
         let is_included = checked.is_ok() && before.details != after && edit.include.unwrap_or(warnings.is_empty());
         Ok(Self {
             before,
@@ -76,6 +89,7 @@ impl Row {
             warnings,
             is_included,
             notice,
+            changed_places,
             is_delayed,
             is_decided: edit.include.is_some(),
             checked,
@@ -108,6 +122,9 @@ impl Preview {
         let mut rows = rows.collect::<Result<Vec<_>, _>>()?;
         warnings::mark_own_prices(&mut rows, model.map(|showtime| &showtime.details));
         clashes::mark(state, organization, &mut rows);
+        if state.follows(rules_version::CHANGE_NOTICES) {
+            pending::delay_together(&mut rows);
+        }
         if let CancellationRefunds::Choice(choice) = refunds {
             rows.iter().filter(|row| row.is_included).try_for_each(|row| {
                 if row.is_delayed {

@@ -75,6 +75,18 @@ pub(super) fn is_delayed(state: &State, before: &Showtime, notice: Option<Schedu
     }
 }
 
+/// New dates that concern nobody wait with the others, so that undoing takes the whole change back.
+pub(super) fn delay_together(rows: &mut [Row]) {
+    if !rows.iter().any(|row| row.is_included && row.is_delayed) {
+        return;
+    }
+    for Row { before, after, notice, is_delayed, .. } in rows {
+        let may_fail = before.details.state == ShowtimeState::Cancelled
+            || (after.state == ShowtimeState::Draft && !before.is_private());
+        *is_delayed |= notice.is_some() && !may_fail && check(before, after, true).is_ok();
+    }
+}
+
 /// Only the schedule can wait, because nothing that happens meanwhile can make it invalid.
 pub(super) fn check(before: &Showtime, after: &ShowtimeDetails, is_delayed: bool) -> Result<(), Rejection> {
     if before.pending.is_some() {

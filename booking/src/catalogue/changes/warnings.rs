@@ -1,6 +1,6 @@
 //! What is probably not meant in a change to a showtime, although the rules allow it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::Row;
 use crate::catalogue::plans::Plan;
@@ -9,6 +9,7 @@ use crate::catalogue::showtimes::CheckedUpdate;
 use crate::catalogue::{Showtime, ShowtimeDetails};
 use crate::ids::ShowtimeId;
 use crate::selling::inventory::{Inventory, PlaceState};
+use crate::selling::orders::TicketPlace;
 use crate::state::State;
 use crate::store::digest;
 
@@ -20,11 +21,10 @@ pub enum Warning {
     Clash(ShowtimeId, u64),
     /// It would lose this many places.
     FewerPlaces(u32),
-    /// This many sold or held seats would get another label or position.
+    /// This many sold or held seats would get another label, position, kind or view.
     MovedSeats(u32),
     /// This many places would have no price, which is more than before.
     UnpricedPlaces(u32),
-    /// Customers are not e-mailed about this.
     OtherVenue,
     InThePast,
 }
@@ -41,14 +41,16 @@ pub fn place_count(plan: &Plan) -> u32 {
 }
 
 /// A seat that keeps its place on the page, or its place relative to the stage, has not moved.
-fn has_moved(inventory: &Inventory, plan: &Plan, (from, to): (u32, u32)) -> bool {
+fn has_moved(inventory: &Inventory, plan: &Plan, (from, to): (u32, u32), changed: &BTreeSet<TicketPlace>) -> bool {
     let positions = |plan: &Plan, seat: u32| {
         let (at, stage) = (plan.seats.get(seat as usize).map(|seat| seat.at).unwrap_or_default(), plan.focal_point);
         (at, (at.x_milli.wrapping_sub(stage.x_milli), at.y_milli.wrapping_sub(stage.y_milli)))
     };
     let (old, new) = (positions(inventory.plan(), from), positions(plan, to));
     inventory.seat(from).is_some_and(|cell| cell.state() != PlaceState::Blocked)
-        && ((old.0 != new.0 && old.1 != new.1) || inventory.plan().label(from) != plan.label(to))
+        && ((old.0 != new.0 && old.1 != new.1)
+            || inventory.plan().label(from) != plan.label(to)
+            || changed.contains(&TicketPlace::Seat(from)))
 }
 
 /// The warnings that do not depend on other showtimes.
@@ -56,7 +58,7 @@ pub(super) fn of(
     state: &State,
     before: &Showtime,
     after: &ShowtimeDetails,
-    checked: &CheckedUpdate,
+    (checked, changed_places): (&CheckedUpdate, &BTreeSet<TicketPlace>),
     now_ms: u64,
 ) -> Vec<Warning> {
     let is_backdated = after.starts_at_ms < now_ms && now_ms <= before.details.starts_at_ms;
@@ -65,7 +67,8 @@ pub(super) fn of(
     let (old, new) = (inventory.plan(), &checked.plan);
     if let Some(migration) = &checked.migration {
         let lost = place_count(old).saturating_sub(place_count(new));
-        let moved = migration.seats.iter().filter(|seat| has_moved(inventory, new, **seat)).count() as u32;
+        let moved =
+            migration.seats.iter().filter(|seat| has_moved(inventory, new, **seat, changed_places)).count() as u32;
         found.extend((old.venue != new.venue).then_some(Warning::OtherVenue));
         found.extend((lost > 0).then_some(Warning::FewerPlaces(lost)));
         found.extend((moved > 0).then_some(Warning::MovedSeats(moved)));

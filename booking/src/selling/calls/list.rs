@@ -1,4 +1,5 @@
-//! Who had places when a showtime's schedule last changed, and what has become of their tickets since.
+//! Who had places when a showtime's schedule last changed, and what has become of their tickets since. Whoever's places
+//! have changed is listed too.
 
 use std::collections::BTreeMap;
 
@@ -7,8 +8,8 @@ use crate::catalogue::Showtime;
 use crate::finance::books::ledger::PostingKind;
 use crate::finance::books::tenders::Method;
 use crate::finance::refunds::Refund;
-use crate::ids::{CustomerId, HoldId, time_of};
-use crate::selling::orders::{Buyer, Order, Ticket};
+use crate::ids::{CustomerId, HoldId, ShowtimeId, time_of};
+use crate::selling::orders::{Buyer, Order, Ticket, TicketPlace};
 use crate::state::State;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -26,6 +27,7 @@ pub enum Outcome {
 /// An order or a reservation on the call list.
 #[derive(Debug)]
 pub struct Callee<'a> {
+    pub showtime: ShowtimeId,
     pub party: Party,
     pub order: Option<&'a Order>,
     pub buyer: &'a Buyer,
@@ -35,13 +37,15 @@ pub struct Callee<'a> {
     /// The number of tickets with each outcome. Empty for a reservation.
     pub outcomes: BTreeMap<Outcome, u32>,
     pub rung: Option<Rung>,
+    /// All their places, if any has changed.
+    pub new_places: Vec<TicketPlace>,
 }
 
 impl Callee<'_> {
     /// Somebody who has decided about all their tickets knows of the change.
     pub fn has_chosen(&self) -> bool {
         let is_unaware = |outcome: &Outcome| matches!(outcome, Outcome::Undecided | Outcome::Automatic);
-        self.order.is_some() && !self.outcomes.keys().any(is_unaware)
+        self.order.is_some() && self.new_places.is_empty() && !self.outcomes.keys().any(is_unaware)
     }
 }
 
@@ -97,10 +101,18 @@ impl State {
         counts
     }
 
-    /// Empty if the showtime's schedule has never changed.
+    /// When the places of any order or reservation for the showtime last changed.
+    pub fn places_changed_at_ms(&self, showtime: ShowtimeId) -> Option<u64> {
+        self.calls_at(showtime).filter_map(|(_, call)| Some(call.places.as_ref()?.at_ms)).max()
+    }
+
+    /// Empty if neither the showtime's schedule nor anybody's places have changed.
     pub fn call_list<'a>(&'a self, showtime: &Showtime) -> Vec<Callee<'a>> {
-        let Some(since_ms) = showtime.schedule_changed_at_ms() else { return Vec::new() };
+        let since_ms = showtime.schedule_changed_at_ms();
+        let has_new_places =
+            |party| self.calls.all.get(&(showtime.id, party)).is_some_and(|call| call.places.is_some());
         let callee = |party, buyer: &'a Buyer, customer: Option<CustomerId>, note: &'a str, places| Callee {
+            showtime: showtime.id,
             party,
             order: None,
             buyer,
@@ -109,6 +121,7 @@ impl State {
             places,
             outcomes: BTreeMap::new(),
             rung: self.calls.all.get(&(showtime.id, party)).and_then(|call| call.rung),
+            new_places: Vec::new(),
         };
         let cancelled = self.calls_at(showtime.id).filter_map(|(party, call)| {
             let one = call.reservation.as_ref()?;
@@ -116,15 +129,22 @@ impl State {
         });
         // A reservation that has moved here keeps its first date, so the hold's age decides.
         let reserved = self.reservations_at(showtime.id, HoldId(0));
-        let reserved = reserved.filter(|one| showtime.is_called_off() || time_of(one.hold.0) <= since_ms);
+        let reserved = reserved.filter(|one| {
+            let is_older = since_ms.is_some_and(|since_ms| time_of(one.hold.0) <= since_ms);
+            showtime.is_called_off() || is_older || has_new_places(Party::Reservation(one.hold))
+        });
         let reserved = reserved.filter_map(|one| {
-            let places = self.hold(one.hold)?.places.count();
-            Some(callee(Party::Reservation(one.hold), &one.buyer, *one.customer, &one.note, places))
+            let (party, places) = (Party::Reservation(one.hold), &self.hold(one.hold)?.places);
+            let new_places = places.units().map(|unit| unit.place).filter(|_| has_new_places(party)).collect();
+            Some(Callee { new_places, ..callee(party, &one.buyer, *one.customer, &one.note, places.count()) })
         });
         let ordered = self.orders_of_showtime(showtime.id).filter_map(|order| {
-            let outcomes = Some(self.outcomes(showtime, order)).filter(|outcomes| !outcomes.is_empty())?;
-            let listed = callee(Party::Order(order.id), &order.buyer, *order.customer, &order.note, 0);
-            Some(Callee { order: Some(order), places: outcomes.values().sum(), outcomes, ..listed })
+            let (party, outcomes) = (Party::Order(order.id), self.outcomes(showtime, order));
+            let valid = order.valid_tickets_at(showtime.id).filter(|_| has_new_places(party));
+            let new_places: Vec<_> = valid.map(|ticket| ticket.place).collect();
+            let places = Some((new_places.len() as u32).max(outcomes.values().sum())).filter(|places| *places > 0)?;
+            let listed = callee(party, &order.buyer, *order.customer, &order.note, places);
+            Some(Callee { order: Some(order), outcomes, new_places, ..listed })
         });
         cancelled.chain(reserved).chain(ordered).collect()
     }

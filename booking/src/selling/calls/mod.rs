@@ -1,8 +1,9 @@
-//! The call list of a showtime that has been cancelled, postponed or moved. It follows from the showtime's orders and
-//! reservations (see `list`). Only two things are stored: who has been rung, and the reservations that a cancellation
-//! has ended, because nothing else would remember those people.
+//! The call list of a showtime whose schedule or places have changed. It follows from the showtime's orders and
+//! reservations (see `list`). Only three things are stored: who has been rung, whose places have changed (see
+//! `places`), and the reservations that a cancellation has ended, because nothing else would remember those people.
 
 pub mod list;
+pub mod places;
 
 use std::sync::Arc;
 
@@ -17,7 +18,7 @@ use crate::selling::reservations::Reservation;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table, owner};
-use crate::{limits, rules_version};
+use crate::{Added, limits, rules_version};
 
 /// People who have booked together. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -47,12 +48,13 @@ pub struct Rung {
     pub by: Actor,
 }
 
-/// Stored only while it has either field.
+/// Stored only while it has any field.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Call {
-    /// Since the showtime's schedule last changed.
+    /// Since the showtime's schedule or the party's places last changed.
     pub rung: Option<Rung>,
     pub reservation: Option<CancelledReservation>,
+    pub places: Added<Box<places::PlaceChange>, 13>,
 }
 
 type CallKey = (ShowtimeId, Party);
@@ -68,20 +70,40 @@ owner!(Calls { all: Call });
 pub(crate) struct CallIndex {
     by_expiry: ChunkMap<(u64, CallKey), ()>,
     by_customer: ChunkMap<(CustomerId, CallKey), ()>,
+    /// By the time at which the message is due.
+    untold: ChunkMap<(u64, CallKey), ()>,
+}
+
+#[derive(PartialEq)]
+pub(crate) struct CallEntry {
+    key: CallKey,
+    kept_until_ms: Option<u64>,
+    customer: Option<CustomerId>,
+    due_ms: Option<u64>,
 }
 
 impl Index<Call> for CallIndex {
-    type Entry = Option<(CallKey, u64, Option<CustomerId>)>;
+    type Entry = CallEntry;
 
-    fn entry(key: CallKey, call: &Arc<Call>) -> Self::Entry {
-        call.reservation.as_ref().map(|reservation| (key, reservation.kept_until_ms, reservation.customer))
+    fn entry(key: CallKey, call: &Arc<Call>) -> CallEntry {
+        let (reservation, change) = (call.reservation.as_ref(), call.places.as_deref());
+        CallEntry {
+            key,
+            kept_until_ms: reservation.map(|one| one.kept_until_ms).or(change.map(|one| one.kept_until_ms)),
+            customer: reservation.and_then(|one| one.customer),
+            due_ms: change.and_then(|one| Some(one.untold.as_ref()?.due_ms)),
+        }
     }
 
-    fn set(&mut self, entry: &Self::Entry, is_present: bool) {
-        let Some((key, until_ms, customer)) = *entry else { return };
-        self.by_expiry.set((until_ms, key), (), is_present);
+    fn set(&mut self, &CallEntry { key, kept_until_ms, customer, due_ms }: &CallEntry, is_present: bool) {
+        if let Some(until_ms) = kept_until_ms {
+            self.by_expiry.set((until_ms, key), (), is_present);
+        }
         if let Some(customer) = customer {
             self.by_customer.set((customer, key), (), is_present);
+        }
+        if let Some(due_ms) = due_ms {
+            self.untold.set((due_ms, key), (), is_present);
         }
     }
 }
@@ -168,7 +190,7 @@ pub(super) fn erase_address(state: &mut State, cx: &mut Context, organization: O
     }
 }
 
-/// When the next cancelled reservation is deleted.
+/// When the next cancelled reservation or change of places is forgotten.
 pub(crate) fn next_ms(state: &State) -> Option<u64> {
     state.calls.all.index().by_expiry.first().map(|((until_ms, _), ())| *until_ms)
 }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use crate::catalogue::Showtime;
 use crate::catalogue::prices::{PriceTier, Prices, TicketType};
 use crate::ids::{EventId, ShowtimeId, TicketId};
+use crate::rules_version;
 use crate::selling::orders::{Order, OrderPart, Ticket, TicketPlace};
 use crate::state::State;
 
@@ -26,12 +27,20 @@ impl PlaceIds {
             TicketPlace::Seat(seat) => Some(plan.seats.get(seat as usize)?.id.clone()),
             TicketPlace::Area(area) => Some(plan.areas.get(usize::from(area))?.id.clone()),
         });
+        let showtime = state.showtime(part.showtime);
+        let tier = prices.tier(line.tier).map(|tier| tier.id.clone()).unwrap_or_default();
+        let own_type = prices.ticket_type(line.tier, line.ticket_type).filter(|found| !found.id.is_empty());
+        // The only price of a tier has no id, and has become its default type if it has got others since.
+        let first_type = || {
+            let tiers = &showtime.filter(|_| state.follows(rules_version::FIRST_TYPES))?.details.prices.tiers;
+            Some(tiers.iter().find(|now| now.id == tier)?.default_type()?.1)
+        };
         Self {
-            event: state.showtime(part.showtime).map(|showtime| showtime.event).unwrap_or_default(),
+            event: showtime.map(|showtime| showtime.event).unwrap_or_default(),
             showtime: part.showtime,
             place: place.unwrap_or_default(),
-            tier: prices.tier(line.tier).map(|tier| tier.id.clone()).unwrap_or_default(),
-            ticket_type: prices.ticket_type(line.tier, line.ticket_type).map(|t| t.id.clone()).unwrap_or_default(),
+            ticket_type: own_type.or_else(first_type).map(|found| found.id.clone()).unwrap_or_default(),
+            tier,
         }
     }
 

@@ -78,7 +78,7 @@ impl<'a> PackageDates<'a> {
     pub fn check_published(&self) -> Result<(), Rejection> {
         for (_, date) in self.included() {
             let event = self.state.event(date.event).ok_or(Rejection::NotFound(Resource::Event))?;
-            if event.details.state != EventState::Published || date.details.state == ShowtimeState::Draft {
+            if event.details.state != EventState::Published || date.is_private() {
                 return Err(Conflict::PackageDateUnpublished { title: event.details.title.clone() }.into());
             }
         }

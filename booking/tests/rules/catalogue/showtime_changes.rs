@@ -10,7 +10,9 @@ use booking::catalogue::plans::Plan;
 use booking::catalogue::{ShowtimeDetails, ShowtimeState};
 use booking::command::CancellationRefunds::{self, Full, Later, WithoutFees};
 use booking::command::rejection::Conflict;
-use booking::command::{CreateShowtime, DecideShowtimeChange, Reserve, SetTime, UpdateShowtime};
+use booking::command::{
+    ChangeHold, CreateShowtime, DecideShowtimeChange, PlaceHold, ReleaseHold, Reserve, SetTime, UpdateShowtime,
+};
 use booking::ids::{HoldId, MessageId, OrderId, PlanId, ShowtimeId, VenueId};
 use booking::limits::{DAY_MS, UNDO_MS};
 use booking::messages::MessageKind;
@@ -308,4 +310,74 @@ fn an_ordinary_update_acts_at_once_and_a_new_state_overrules_what_is_waiting() {
     run.pass(UNDO_MS);
     assert_eq!([1, 2].map(|id| run.details(id).state), [ShowtimeState::Cancelled, ShowtimeState::OnSale]);
     assert_eq!(run.details(1).prices.tiers[0].types[0].price, 1);
+}
+
+#[test]
+fn undoing_takes_back_the_dates_without_customers_too() {
+    let mut run = Run::new(2);
+    run.sell(1, 0, "ada@example.org");
+    let before = [1, 2].map(|id| run.details(id));
+    let preview = run.preview(&[1, 2], Later, |details| details.starts_at_ms += 1_800_000);
+    let change = run.apply(&preview).unwrap();
+    run.undo(change).unwrap();
+    run.pass(UNDO_MS);
+    assert_eq!([1, 2].map(|id| run.details(id)), before);
+}
+
+#[test]
+fn a_draft_stays_private_while_it_is_called_off() {
+    use ShowtimeState::{Cancelled, Draft, OnSale, Postponed};
+    let mut run = Run::new(1);
+    for (state, is_private) in
+        [(Draft, true), (Postponed, true), (OnSale, false), (Postponed, false), (Draft, true), (Cancelled, true)]
+    {
+        run.update(1, |details| details.state = state);
+        assert_eq!(run.0.state.showtime(ShowtimeId(1)).unwrap().is_private(), is_private, "{state:?}");
+    }
+}
+
+fn renumbered(id: u128) -> Command {
+    let mut plan = plan(id, 150);
+    plan.seats.iter_mut().take(150).for_each(|seat| seat.number = format!("{}a", seat.number).into());
+    Command::ImportPlan(Arc::new(plan))
+}
+
+#[test]
+fn a_new_plan_reaches_those_whose_seats_it_renames_over_several_ticks() {
+    let mut run = Run::new(1);
+    (0..120).for_each(|seat| run.sell(1, seat, &format!("{seat}@example.org")));
+    run.sell(1, 149, "");
+    run.sell(1, 150, "other-row@example.org");
+    run.0.must(renumbered(2));
+    let preview = run.preview(&[1], Later, |details| details.plan = PlanId(2));
+    let customers = Customers::of(&run.0.state, &preview.rows, Later);
+    assert_eq!((customers.by_email, customers.without_email.len()), (120, 1));
+
+    let told = |run: &Run| run.0.state.messages_from(MessageId(0)).filter(|m| m.kind.name() == "reseated").count();
+    run.update(1, |details| details.plan = PlanId(2));
+    assert_eq!(told(&run), booking::limits::MESSAGES_PER_TICK_MAX);
+    run.pass(0);
+    assert_eq!(told(&run), 120);
+    let listed = run.0.state.call_list(run.0.state.showtime(ShowtimeId(1)).unwrap());
+    assert_eq!((listed.len(), listed.iter().filter(|callee| callee.buyer.email.is_empty()).count()), (121, 1));
+}
+
+#[test]
+fn a_reservation_that_is_changed_seat_by_seat_gets_one_message_and_none_if_it_ends_as_it_was() {
+    use booking::selling::reservations::ReservationMessageKind::{Changed, Confirmed, Released};
+    let mut run = Run::new(1);
+    let hold = run.reserve(1, 0);
+    for steps in [[&[0, 1][..], &[0, 1, 2]], [&[5], &[0, 1, 2]]] {
+        for seats in steps {
+            let wanted = PlaceHold { seats: seats.to_vec(), ..fixture::empty_hold(hold.0, ShowtimeId(1), PLAN) };
+            run.0.must(Command::ChangeHold(ChangeHold { organization: Some(SHOP), wanted }.into()));
+            run.pass(10_000);
+        }
+        run.pass(booking::limits::RESERVATION_SETTLED_MS);
+    }
+    run.0.must(Command::ReleaseHold(ReleaseHold { id: hold, organization: Some(SHOP) }));
+    let messages = run.0.state.messages_from(MessageId(0));
+    let kinds =
+        messages.filter_map(|m| if let MessageKind::Reservation(about) = &m.kind { Some(about.kind) } else { None });
+    assert_eq!(kinds.collect::<Vec<_>>(), [Confirmed, Changed, Released]);
 }

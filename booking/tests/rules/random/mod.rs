@@ -33,6 +33,7 @@ mod paying;
 mod seed;
 mod showtimes;
 mod tally;
+mod told;
 mod unpaid_orders;
 mod waitlist;
 

@@ -214,7 +214,7 @@
         {#if sells && lateSaleText(s)}<span>{lateSaleText(s)}</span>{/if}
         {#if houses.length > 1 && place(s)}<span>{place(s)?.name}</span>{/if}
       </div>
-      {#if s.moved_from}<div class="small">{say('moved', { from: day(s.moved_from, zone(s)) })}</div>{/if}
+      {#if s.moved_from}<div class="small">{say('moved', { from: `${day(s.moved_from, zone(s))}, ${time(s.moved_from, zone(s))}` })}</div>{/if}
       {#if s.reason}<div class="small">{s.reason}</div>{/if}
     </div>
     {#if s.queue && (sells || way === 'later')}<a class="button small" class:main={sells || opensIn(s) < COUNTED_DOWN_MS} href="/q/{s.id}" aria-label="{say('queue.join')}, {day(s.starts_at, zone(s))}">{say('queue.join')}</a>{/if}

@@ -45,6 +45,11 @@ struct EditBody {
     /// A merge patch, as for updating one showtime.
     #[schema(value_type = std::collections::HashMap<String, Value>)]
     patch: Map<String, Value>,
+    /// The values that you have read for fields of the patch, with null for an absent one. If any has changed since,
+    /// the request gets 409 with the reason `changed-meanwhile`.
+    #[serde(default)]
+    #[schema(value_type = Option<std::collections::HashMap<String, Value>>)]
+    seen: Map<String, Value>,
     /// Without it, the preview leaves out a showtime that has a warning, and applying includes it.
     include: Option<bool>,
 }
@@ -78,6 +83,15 @@ impl EditBody {
     fn into_edit(self, state: &State, organization: OrganizationId) -> Result<ShowtimeEdit, Problem> {
         let showtime = state.showtime(self.id).filter(|showtime| showtime.organization == organization);
         let showtime = showtime.ok_or_else(|| Kind::NotFound.detail("there is no such showtime"))?;
+        if !self.seen.is_empty() {
+            let now = serde_json::json!(ShowtimeBody::from_details(state, &showtime.details, true));
+            if let Some((field, _)) =
+                self.seen.iter().find(|(field, seen)| now.get(field).unwrap_or(&Value::Null) != *seen)
+            {
+                let detail = format!("somebody else has changed {field} since you read it");
+                return Err(Kind::Conflict.detail(detail).with_reason("changed-meanwhile"));
+            }
+        }
         let current = match self.patch.get("plan").and_then(|plan| plan.as_str()?.parse().ok()) {
             Some(plan) => details_for_plan(state, showtime, plan)?.0,
             None => showtime.details.clone(),
@@ -138,7 +152,7 @@ async fn read_change(
         none: 409 with the reason `preview-outdated` if any has been edited since, or has other warnings now. A \
         cancellation, a postponement, or a new date for a showtime with customers stops its sales at once, and takes \
         effect after ten minutes unless it is undone. A cancelled showtime can be put on sale again once all its \
-        refunds have been started. A change that waits can patch only the state, the times and the reason. Sales since \
+        refunds have been started. New dates without customers wait with the others. A change that waits can patch only the state, the times and the reason. Sales since \
         the preview do not outdate a cancellation, and are refunded too.",
     request_body = ChangeBody, responses((status = 200, description = "Applied", body = AppliedJson)))]
 pub(crate) async fn apply(

@@ -72,7 +72,7 @@ enum WarningJson {
     FewerPlaces {
         count: u32,
     },
-    /// Sold or held seats get another label or position. Their customers are not e-mailed.
+    /// Sold or held seats get another label, position, kind or view. Whoever's ticket reads differently is told.
     MovedSeats {
         count: u32,
     },
@@ -80,7 +80,6 @@ enum WarningJson {
     UnpricedPlaces {
         count: u32,
     },
-    /// Customers are not e-mailed about this.
     OtherVenue,
     InThePast,
 }

@@ -10,7 +10,9 @@ export function untaxedAmong(
   return dates.filter((date) => {
     const { state, taxes, price_tiers: tiers } = { ...date, ...patches.get(date.id) };
     const costs = tiers?.some((tier) => tier.price?.amount || tier.ticket_types?.some(({ price }) => price.amount));
-    return costs && !taxes?.length && state !== 'cancelled' && Date.parse(date.starts_at) > now;
+    return (
+      costs && !taxes?.length && state !== 'cancelled' && (state === 'postponed' || Date.parse(date.starts_at) > now)
+    );
   });
 }
 

@@ -9,7 +9,7 @@
   import { here } from '$lib/navigation/router.svelte';
   import Done from '$admin/catalogue/showtime-changes/ChangeDoneNotice.svelte';
   import Preview from '$admin/catalogue/showtime-changes/ChangePreviewDialog.svelte';
-  import { type Edit, type Row, rowsForPlan } from '$admin/catalogue/showtime-changes/preview-rows';
+  import { type Edit, editOf, type Row, rowsForPlan } from '$admin/catalogue/showtime-changes/preview-rows';
   import { commonest } from '$admin/catalogue/showtimes/commonest';
   import { copyName } from '$admin/catalogue/showtimes/offered-plans';
   import { datesOf, eventOf, events } from '$admin/catalogue/showtimes/reading';
@@ -67,7 +67,7 @@
   const offersDefaults = $derived.by(() => !!defaults && !hasExtras(defaults) && !!sheet && hasExtras(sheet));
 
   const isPriced = (one: Showtime) => one.price_tiers.some((tier) => tier.categories.length);
-  const coming = $derived(dates.filter((one) => Date.parse(one.ends_at ?? one.starts_at) > Date.now() && one.state !== 'cancelled'));
+  const coming = $derived(dates.filter((one) => (one.state === 'postponed' || Date.parse(one.ends_at ?? one.starts_at) > Date.now()) && one.state !== 'cancelled'));
   /** Plans with standing places that share this key differ only in capacity, as far as prices go. */
   let families: Record<string, string> = $state({});
   const familyOf = ({ plan }: Showtime) => (!painted.size && families[plan ?? '']) || plan;
@@ -194,7 +194,7 @@
       // Putting on sale without having typed anything leaves each performance its own prices.
       const edits: Edit[] = await each(sells && !dirty ? drafts : targets, async (one) => {
         const prices = sells && !dirty && isPriced(one) ? {} : { ...plan, price_tiers: await tiersFor(one, price_tiers), fees, taxes };
-        return { id: one.id, patch: { ...prices, ...(sells && one.state === 'draft' ? { state: 'on_sale' } : {}) } };
+        return editOf(one, { ...prices, ...(sells && one.state === 'draft' ? { state: 'on_sale' } : {}) });
       });
       const publishes = sells && !live;
       if (publishes) edits.push(...draftsToSell(coming.filter((one) => !targets.includes(one)), Date.now()));

@@ -10,9 +10,8 @@
     email: Schemas['ChangePreview']['email'];
     hasMailServer: boolean;
     /** Whether the performances will have a list of people to ring. */
-    keepsList: boolean;
   };
-  let { customers, email, hasMailServer, keepsList }: Props = $props();
+  let { customers, email, hasMailServer }: Props = $props();
   const unpaid = $derived(customers.reservations + customers.pending_orders);
 
   function saveList(): void {
@@ -31,7 +30,7 @@
     <p class="note warn">{t('change.phone', { n: customers.without_email })}</p>
   {/if}
   {#if customers.to_phone.length}
-    {#if keepsList}<p>{t('change.phone.stays')}</p>{/if}
+    <p>{t('change.phone.stays')}</p>
     <button class="button" type="button" onclick={saveList}>
       {t('change.phone.list', { n: customers.to_phone.length })}
     </button>

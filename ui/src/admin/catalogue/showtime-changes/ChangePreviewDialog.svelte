@@ -7,7 +7,7 @@
   import ChangeMailPreview from './ChangeMailPreview.svelte';
   import { pending } from './pending.svelte';
   import { Review } from './review.svelte';
-  import { changesSchedule, type Edit, type Row } from './preview-rows';
+  import { type Edit, type Row } from './preview-rows';
   import ChangePreviewTable from './ChangePreviewTable.svelte';
   import ChangePreviewTotals from './ChangePreviewTotals.svelte';
   import { t } from 'texts:admin+admin-changes';
@@ -120,12 +120,7 @@
       {/if}
     </div>
     {#if preview?.customers && preview.customers.by_email + preview.customers.without_email > 0}
-      <ChangeMailPreview
-        customers={preview.customers}
-        email={preview.email}
-        hasMailServer={preview.has_mail_server}
-        keepsList={preview.showtimes.some(changesSchedule)}
-      />
+      <ChangeMailPreview customers={preview.customers} email={preview.email} hasMailServer={preview.has_mail_server} />
     {/if}
   </div>
   <div class="confirm">

@@ -15,6 +15,7 @@
   import { concerned, editsOf, type Form, limitValue, MINUTES_MAX } from './change-form';
   import ChangePreviewDialog from './ChangePreviewDialog.svelte';
   import type { Row } from './preview-rows';
+  import VenuePlanField from './VenuePlanField.svelte';
   import { t } from 'texts:admin-changes+admin-dates';
 
   type Props = {
@@ -43,6 +44,7 @@
       kind === 'time' ||
       kind === 'length' ||
       kind === 'capacity' ||
+      kind === 'venue' ||
       kind === 'opening' ||
       kind === 'presales' ||
       kind === 'limits'
@@ -118,6 +120,8 @@
           {@render clock(t('change.opens.clock'))}
         {/if}
       </div>
+    {:else if kind === 'venue'}
+      <VenuePlanField bind:plan={form.value} {showtimes} />
     {:else if kind === 'presales'}
       <PresaleFields bind:rows={form.presales} />
     {:else if kind === 'limits'}

@@ -29,7 +29,7 @@ test('a run moves by the days of its first performance, and postponed ones go ba
 });
 
 test('a postponed performance stays so until it has another date', () => {
-  for (const kind of ['postponed', 'closed', 'time'] as const)
+  for (const kind of ['postponed', 'time'] as const)
     expect(patches(kind, {}, [showtime({ state: 'postponed' })])).toEqual([{}]);
 });
 
@@ -45,4 +45,12 @@ test('a half-typed form has no preview', () => {
   expect(patches('postponed', { hasNewDate: true, day: '0020-04-03' })).toBeUndefined();
   expect(patches('opening', { opens: 'before', daysBefore: null })).toBeUndefined();
   expect(patches('time', { clock: '' })).toBeUndefined();
+});
+
+test('a postponed performance only comes back when that is asked for, and a draft comes back as one', () => {
+  const postponed = [showtime({ state: 'postponed' })];
+  expect([patches('on_sale', {}, postponed), patches('closed', {}, postponed)]).toEqual([[], []]);
+  expect(patches('reinstate', {}, postponed)).toEqual([{ state: 'on_sale', reason: '' }]);
+  const draft = [showtime({ state: 'postponed', was_draft: true })];
+  expect(patches('reinstate', {}, draft)).toEqual([{ state: 'draft', reason: '' }]);
 });

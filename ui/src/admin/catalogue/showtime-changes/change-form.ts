@@ -8,13 +8,14 @@ import {
   rowsOf,
 } from '$admin/catalogue/presales/presale-form';
 import { atClock, daysBetween, later, minutesBetween, momentOf, wallOf } from '$admin/kit/time/wall';
-import type { Edit } from './preview-rows';
+import { type Edit, editOf } from './preview-rows';
 
 type Showtime = Schemas['Showtime'];
 export const KINDS = [
   'time',
   'length',
   'capacity',
+  'venue',
   'opening',
   'presales',
   'limits',
@@ -46,8 +47,9 @@ export type Form = {
 };
 
 export function appliesTo(kind: Kind, { state }: Pick<Showtime, 'state'>): boolean {
-  // Putting a whole month on sale must not bring its cancelled performances back.
-  if (state === 'cancelled' || kind === 'reinstate') return state === 'cancelled' && kind === 'reinstate';
+  // Only the step that says so brings a cancelled or postponed performance back.
+  if (kind === 'reinstate') return state === 'cancelled' || state === 'postponed';
+  if (state === 'cancelled' || (state === 'postponed' && (kind === 'on_sale' || kind === 'closed'))) return false;
   if (kind === 'closed') return state !== 'draft';
   return kind !== 'on_sale' || state !== 'on_sale';
 }
@@ -88,7 +90,9 @@ export function newForm(kind: Kind, selected: Showtime[]): Form {
 /** A date field passes through the years 0002, 0020 and 0202 while somebody types 2027. */
 const hasYear = (text: string): boolean => /^[1-9]\d{3}-/.test(text);
 
-function isComplete({ kind, day, clock, minutes, hasNewDate, opens, opensAt, daysBefore, presales }: Form): boolean {
+function isComplete(form: Form): boolean {
+  const { kind, day, clock, minutes, hasNewDate, opens, opensAt, daysBefore, presales } = form;
+  if (kind === 'venue') return !!form.value;
   if (kind === 'presales') return presales.every(isRowComplete);
   if (kind === 'time') return !!clock;
   if (kind === 'length') return !!minutes && Number.isInteger(minutes) && minutes > 0 && minutes <= MINUTES_MAX;
@@ -100,6 +104,7 @@ function isComplete({ kind, day, clock, minutes, hasNewDate, opens, opensAt, day
 function patchOf(form: Form, one: Showtime, all: Showtime[]): Patch {
   const [zone, reason] = [one.zone ?? 'UTC', form.reason.trim()];
   const given = reason ? { reason } : {};
+  const revived = one.was_draft ? 'draft' : 'on_sale';
   const moveTo = (start: string, more: Patch = {}): Patch =>
     Date.parse(start) === Date.parse(one.starts_at) ? {} : { ...moved(one, start), ...given, ...more };
   switch (form.kind) {
@@ -108,7 +113,7 @@ function patchOf(form: Form, one: Showtime, all: Showtime[]): Patch {
     case 'length':
       return { ends_at: later(one.starts_at, form.minutes ?? 0) };
     case 'capacity':
-      // The plan for this patch comes from the server, so `Capacity.svelte` builds it.
+      // The plan for this patch comes from the server, so `CapacityChangeDialog.svelte` builds it.
       return {};
     case 'opening':
       if (form.opens === 'before')
@@ -118,9 +123,12 @@ function patchOf(form: Form, one: Showtime, all: Showtime[]): Patch {
       return { presales: presalesOf(form.presales, one) };
     case 'limits':
       return limitPatch(form.limit, form.value, one);
+    case 'venue':
+      return { plan: form.value };
     case 'on_sale':
+      return { state: 'on_sale' };
     case 'reinstate':
-      return { state: 'on_sale', ...(one.state === 'cancelled' || one.state === 'postponed' ? { reason: '' } : {}) };
+      return { state: revived, reason: '' };
     case 'closed':
       if (form.toDraft) return { state: 'draft' };
       return one.state === 'on_sale' ? { state: 'closed' } : {};
@@ -130,7 +138,7 @@ function patchOf(form: Form, one: Showtime, all: Showtime[]): Patch {
       if (!form.hasNewDate) return one.state === 'postponed' ? given : { state: 'postponed', reason };
       const days = daysBetween(localStart(all[0])[0] ?? '', form.day);
       const start = startAfter(one, days, all.length === 1 ? form.clock : undefined);
-      return moveTo(start, one.state === 'postponed' ? { state: 'on_sale' } : {});
+      return moveTo(start, one.state === 'postponed' ? { state: revived } : {});
     }
   }
 }
@@ -138,5 +146,7 @@ function patchOf(form: Form, one: Showtime, all: Showtime[]): Patch {
 /** Returns nothing while the form is incomplete. */
 export function editsOf(form: Form, selected: Showtime[]): Edit[] | undefined {
   const all = concerned(form.kind, selected);
-  return isComplete(form) ? all.map((one) => ({ id: one.id, patch: patchOf(form, one, all) })) : undefined;
+  // The move is what staff have asked for, so its warnings leave nothing out.
+  const include = form.kind === 'venue' || undefined;
+  return isComplete(form) ? all.map((one) => ({ ...editOf(one, patchOf(form, one, all)), include })) : undefined;
 }

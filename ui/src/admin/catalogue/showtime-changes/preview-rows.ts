@@ -9,6 +9,13 @@ export type Row = Schemas['ChangePreviewRow'];
 /** Each decision by the id of its performance, with the warnings that staff saw when they made it. */
 export type Decisions = Record<string, { include: boolean; seen: Row['warnings'] }>;
 
+/** An edit that the server refuses if somebody else has changed its fields since. The preview has a guard for the state. */
+export function editOf(showtime: Schemas['Showtime'], patch: Edit['patch']): Edit {
+  const fields = Object.keys(patch).filter((field) => field !== 'state' && field !== 'reason');
+  const seen = Object.fromEntries(fields.map((field) => [field, (showtime as Record<string, unknown>)[field] ?? null]));
+  return { id: showtime.id, patch, seen };
+}
+
 /** How many performances the server moves to a plan of this size in one change. */
 export const rowsForPlan = (seats: number): number =>
   Math.max(1, Math.min(CHANGED_SHOWTIMES_MAX, Math.floor(CHANGED_SEATS_MAX / seats)));
@@ -21,13 +28,13 @@ export function statusOf(row: Row): 'ready' | 'refused' | 'out' | 'same' {
 
 export const canInclude = (row: Row): boolean => ['ready', 'out'].includes(statusOf(row));
 
-export const isReinstated = (row: Row): boolean =>
-  row.changes.some(
-    ({ field, before }) => field === 'state' && before && 'keyword' in before && before.keyword === 'cancelled',
-  );
-
-export const changesSchedule = (row: Row): boolean =>
-  row.included && row.changes.some(({ field }) => field === 'state' || field === 'starts_at');
+/** Whether a cancelled performance comes back, or a postponed one on its old date. */
+export function isReinstated({ changes }: Row): boolean {
+  const state = changes.find(({ field }) => field === 'state');
+  const [before, after] = [state?.before, state?.after].map((value) => value && 'keyword' in value && value.keyword);
+  const keepsDate = !changes.some(({ field }) => field === 'starts_at');
+  return before === 'cancelled' || (before === 'postponed' && after !== 'cancelled' && keepsDate);
+}
 
 /** Accepting one warning must not accept another that appears later, so these rows need a new decision. */
 export function withNewWarnings(rows: Row[], decisions: Decisions): string[] {

@@ -2,15 +2,16 @@
 import type { Schemas } from '$lib/api/client';
 import { NAME_CHARS_MAX } from '$admin/kit/limits';
 
-type Plan = Pick<Schemas['Plan'], 'id' | 'name'>;
+type Plan = Pick<Schemas['Plan'], 'id' | 'name' | 'capacity_of'>;
 export const COPY_MARK = ' · ';
 
 /** The name of the copy that an event gets when its seats are painted. */
 export const copyName = (plan: string, title: string): string =>
   plan.endsWith(COPY_MARK + title) ? plan : (plan + COPY_MARK + title).slice(0, NAME_CHARS_MAX);
 
-/** `plans` has the newest first. */
-export const isNewest = (plan: Plan, plans: Plan[]): boolean => plans.find(({ name }) => name === plan.name) === plan;
+/** `plans` has the newest first. One night's capacity is no version of its plan. */
+export const isNewest = (plan: Plan, plans: Plan[]): boolean =>
+  plans.find(({ name, capacity_of }) => name === plan.name && !capacity_of) === plan;
 
 /** Leaves out earlier versions and other events' copies, unless this event uses them. `plans` has the newest first. */
 export function offeredPlans<T extends Plan>(plans: T[], used: Plan['id'][], otherTitles: string[]): T[] {

@@ -24,7 +24,9 @@
       plan = await given(client.GET('/api/v1/plans/{plan}', { params: { path: { plan: id } } }));
       const { venue, name } = plan;
       const [plans, dates] = await Promise.all([plansOf(venue), playing({ venue })]);
-      const earlier = plans.slice(plans.findIndex((one) => one.id === id) + 1).filter((one) => one.name === name);
+      const earlier = plans
+        .slice(plans.findIndex((one) => one.id === id) + 1)
+        .filter((one) => one.name === name && !one.capacity_of);
       edits = dates
         .filter(({ showtime }) => showtime.plan !== id)
         .map(({ showtime }) => ({

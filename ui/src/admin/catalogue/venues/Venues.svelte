@@ -61,13 +61,13 @@
   /** Plans of one name are versions of one plan. */
   function versions(of: Kept[]): Kept[][] {
     const named = new Map<string, Kept[]>();
-    for (const plan of of) named.set(plan.name, [...(named.get(plan.name) ?? []), plan]);
+    for (const plan of of.toSorted((a, b) => Number(!!a.capacity_of) - Number(!!b.capacity_of))) named.set(plan.name, [...(named.get(plan.name) ?? []), plan]);
     return [...named.values()];
   }
   /** How many dates have one of these plans. */
   const used = (of: Kept[]) => of.reduce((all, { id: plan }) => all + (dates?.[plan] ?? 0), 0);
   const shown = (venue: string) => versions(plans[venue]?.filter((plan) => open[venue] || !isGeneralAdmission(plan)) ?? []).flatMap(([first, ...older]) =>
-    first ? [{ plan: first, older: older.length, behind: isGeneralAdmission(first) ? 0 : used(older), old: false }, ...(open[first.id] ? older.map((plan) => ({ plan, older: 0, behind: 0, old: true })) : [])] : []);
+    first ? [{ plan: first, older: older.length, behind: isGeneralAdmission(first) ? 0 : used(older.filter((plan) => !plan.capacity_of)), old: false }, ...(open[first.id] ? older.map((plan) => ({ plan, older: 0, behind: 0, old: true })) : [])] : []);
 
   const remove = (plan: Kept) => work.do(async () => {
     await given(client.DELETE('/api/v1/plans/{plan}', { params: { path: { plan: plan.id } } })).finally(() => (asks = undefined));

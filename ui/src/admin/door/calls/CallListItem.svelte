@@ -41,6 +41,7 @@
       {:else if call.customer}<a href="/admin/customer/{call.customer}">{t('calls.reservation')}</a>
       {:else}{t('calls.reservation')}{/if}
     </span>
+    {#if call.new_places}<span><Filled text={t('calls.new_places')} places={call.new_places.join('; ')} /></span>{/if}
     {#if decided.length}<span class="small dim">{outcomesInWords(decided)}</span>{/if}
     {#if call.note}<span class="small dim">{call.note}</span>{/if}
   </div>

@@ -27,5 +27,5 @@ export function changeInWords({ title, state, starts_at, moved_from, zone }: Cha
   const when = shortDayAndTime(starts_at);
   if (state === 'cancelled' || state === 'postponed') return t(`calls.about.${state}`, { title, when });
   if (moved_from) return t('calls.about.moved_from', { title, when, from: shortDayAndTime(moved_from) });
-  return t('calls.about.moved', { title, when });
+  return t('calls.about.changed', { title, when });
 }

@@ -67,9 +67,11 @@ export async function programme(most: number): Promise<Listed[]> {
   return read.all;
 }
 
-/** All that have not been over for long, and are not cancelled. */
-export const playing = async (search: Search = {}): Promise<Dated[]> => (await every({ ...search, from: new Date(Date.now() - OVER_MS).toISOString(), running: true }))
-  .filter(({ state }) => state !== 'cancelled')
+/** All that have not been over for long, and are not cancelled. A postponed one is not over, whatever its old date. */
+export const playing = async (search: Search = {}): Promise<Dated[]> => (await Promise.all([
+  every({ ...search, state: 'postponed' }),
+  every({ ...search, state: 'draft,on_sale,closed', from: new Date(Date.now() - OVER_MS).toISOString(), running: true }),
+])).flat().sort((a, b) => a.starts_at.localeCompare(b.starts_at))
   .map((showtime) => ({ showtime, event: { title: showtime.title }, zone: showtime.zone ?? 'UTC' }));
 
 /** A showtime with its event, by its id. */

@@ -11,7 +11,7 @@ export const isChoosing = ({ choice }: Listed, now: number): boolean => !!choice
 
 /** Whether a performance has changed in a way that people may still have to hear of, or decide about. */
 export const isUnsettled = (date: Listed, now: number): boolean =>
-  date.state === 'postponed' || isChoosing(date, now) || ((date.state === 'cancelled' || !!date.moved_at) && Date.parse(date.starts_at) > now);
+  date.state === 'postponed' || isChoosing(date, now) || ((date.state === 'cancelled' || !!date.moved_at || !!date.places_changed) && Date.parse(date.starts_at) > now);
 
 /** The most pressing first: what is on within a day, then by kind. Drafts and events that nobody sees are named once for each event, with their first date. */
 export function needsOf(dates: Listed[], now: number): Need[] {
@@ -24,7 +24,7 @@ export function needsOf(dates: Listed[], now: number): Need[] {
       else needs.set(key, { kind, date, n, href });
     };
     if (is === 'cancelled' && date.places.sold && !isChoosing(date, now)) of('refund', date.id, date.places.sold, `/admin/house/${date.id}`);
-    else if (is === 'postponed') of('date', date.id, 1, `/admin/dates/${date.event}?postponed=${date.id}`);
+    else if (is === 'postponed' && !date.was_draft) of('date', date.id, 1, `/admin/dates/${date.event}?postponed=${date.id}`);
     else if (is === 'draft' && !isOver(date, now)) of('draft', `draft ${date.event}`, 1, addressOf({ ...NOTHING, month: dayOf(date).slice(0, 7), state: 'draft', event: date.event }));
     else if (is === 'hidden') of('hidden', `hidden ${date.event}`, 1, `/admin/event/${date.event}`);
   }
