@@ -101,7 +101,7 @@ async fn renamed_seats_are_shown_in_the_preview_and_told_with_the_old_and_the_ne
     let (new, old) = text.split_once("Before this change").unwrap();
     assert_eq!(to, "ada@example.org");
     assert!(new.contains("changed our seating plan") && new.contains("Seat 10 (restricted view)"), "{text}");
-    assert!(old.contains("Seat 1") && !old.contains("Seat 10"), "{text}");
+    assert!(old.starts_with(" Hall, Row 1, Seat 1 "), "{text}");
     let calls = read(&node, &fixture, "/calls").await;
     assert_eq!(calls["items"][0]["new_places"], json!(["Hall, Row 1, Seat 10 (restricted view)"]));
     assert_eq!(json!([calls["counts"]["to_ring"], calls["items"].as_array().unwrap().len()]), json!([1, 1]));

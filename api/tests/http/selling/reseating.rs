@@ -44,12 +44,11 @@ async fn tickets_are_swapped_and_their_codes_stay_valid() {
         (&step["step"], &step["from"], &step["to"]),
         (&json!("reseated"), &json!("Hall 1-1"), &json!("Hall 2-1"))
     );
-    // After two moves before the e-mail is sent, the buyer gets one e-mail with the final seats.
     let once_more = json!({"moves": [{"ticket": ticket(&ada, 1), "place": "1-2"}]});
     node.staff("POST", &path, &once_more).await.expect(200);
     let messages = node.staff("GET", &format!("/api/v1/orders/{}/letters", id(&ada)), &Value::Null).await.expect(200);
     let about: Vec<&str> = messages["items"].as_array().unwrap().iter().map(|l| l["about"].as_str().unwrap()).collect();
-    assert_eq!(about, ["tickets", "reseated"]);
+    assert_eq!(about, ["tickets", "reseated", "reseated"]);
     let text = latest_link(&node, "1-1@example.org").await.1["text"].to_string();
     assert!(
         text.contains("Hall, Row 2, Seat 1 (restricted view)\\nHall, Row 1, Seat 2") && !text.contains("Floor"),

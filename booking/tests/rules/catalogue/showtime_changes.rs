@@ -345,6 +345,7 @@ fn renumbered(id: u128) -> Command {
 #[test]
 fn a_new_plan_reaches_those_whose_seats_it_renames_over_several_ticks() {
     let mut run = Run::new(1);
+    run.pass(1);
     (0..120).for_each(|seat| run.sell(1, seat, &format!("{seat}@example.org")));
     run.sell(1, 149, "");
     run.sell(1, 150, "other-row@example.org");

@@ -4628,7 +4628,7 @@ export interface paths {
         put?: never;
         /**
          * Get a version of a plan with other capacities
-         * @description Changes no showtime: give them the returned plan.
+         * @description Changes no showtime: give them the returned plan. It has `capacity_of`, and is not offered for new showtimes.
          */
         post: operations["post_plans_plan_capacity"];
         delete?: never;
@@ -5252,7 +5252,7 @@ export interface paths {
         put?: never;
         /**
          * Apply a previewed change
-         * @description Send the showtimes that the preview has included, and its `fingerprint`. All of them change or none: 409 with the reason `preview-outdated` if any has been edited since, or has other warnings now. A cancellation, a postponement, or a new date for a showtime with customers stops its sales at once, and takes effect after ten minutes unless it is undone. A cancelled showtime can be put on sale again once all its refunds have been started. A change that waits can patch only the state, the times and the reason. Sales since the preview do not outdate a cancellation, and are refunded too.
+         * @description Send the showtimes that the preview has included, and its `fingerprint`. All of them change or none: 409 with the reason `preview-outdated` if any has been edited since, or has other warnings now. A cancellation, a postponement, or a new date for a showtime with customers stops its sales at once, and takes effect after ten minutes unless it is undone. A cancelled showtime can be put on sale again once all its refunds have been started. New dates without customers wait with the others. A change that waits can patch only the state, the times and the reason. Sales since the preview do not outdate a cancellation, and are refunded too.
          */
         post: operations["post_showtime-changes"];
         delete?: never;
@@ -5497,7 +5497,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List whom to ring about a change of date
+         * List whom to ring about a change of date or places
          * @description Reservations that a cancellation has ended stay on the list until 30 days after the showtime.
          */
         get: operations["get_showtimes_showtime_calls"];
@@ -5741,8 +5741,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Move a showtime to another version of its seating plan
-         * @description Matches held, sold and blocked seats by ID, or by section, row and number if the ID no longer exists; areas by ID or name. All or nothing: 409 `conflict` if any of them would disappear or change its price tier. `lost`, `repriced` and `areas` then name the first hundred. Clients of the live feed are told to load the plan again. With `dry_run`, nothing is changed.
+         * Move a showtime to another seating plan or venue
+         * @description Matches held, sold and blocked seats by ID, or by section, row and number if the ID no longer exists; areas by ID or name. All or nothing: 409 `conflict` if any of them would disappear or change its price tier. `lost`, `repriced` and `areas` then name the first hundred. Clients of the live feed are told to load the plan again, and whoever's ticket or reservation reads differently gets a message. With `dry_run`, nothing is changed.
          */
         post: operations["post_showtimes_showtime_plan"];
         delete?: never;
@@ -8387,6 +8387,8 @@ export interface components {
             /** @description The ID of the order, or of the reservation's hold. */
             id: string;
             name: string;
+            /** @description Their places in their own language, if those have changed. */
+            new_places?: string[];
             note: string;
             /** @description Empty for a reservation. */
             outcomes: components["schemas"]["OutcomeCount"][];
@@ -10989,6 +10991,8 @@ export interface components {
         ListedShowtime: components["schemas"]["Showtime"] & {
             event_state: components["schemas"]["EventState"];
             places: components["schemas"]["PlaceCounts"];
+            /** @description `true` if somebody's places have changed, so that its list of calls may have people to ring. */
+            places_changed?: boolean | null;
             /**
              * Format: int32
              * @description The held places that are in reservations. Absent if there are none, or you cannot read the showtime's orders.
@@ -13158,6 +13162,8 @@ export interface components {
         /** @description A summary of a seating plan. Its seats are in the geometry. */
         Plan: {
             areas: number;
+            /** @description The plan of which this is a copy with other capacities. It is for some showtimes only, and no new version. */
+            capacity_of?: string | null;
             categories: string[];
             created_at?: components["schemas"]["Time"] | null;
             /** @description Identifies the content of the plan. */
@@ -14498,7 +14504,7 @@ export interface components {
             rule?: components["schemas"]["SeriesRule"] | null;
             /**
              * Format: int32
-             * @description When sales end, in minutes before the start, or after it if negative; by default at the start.
+             * @description When sales end, in minutes before the start, or after it if negative, but not after the end; by default at the start.
              */
             sales_end_minutes_before?: number | null;
             /** @description What the showtimes have in common: the body of a showtime without `starts_at`, `ends_at` and `on_sale_until`. */
@@ -14610,6 +14616,8 @@ export interface components {
             waitlist: components["schemas"]["WaitlistSummary"];
             /** @description Warnings about price tier categories that were matched to the plan's although they were spelled differently. Only returned when you save. */
             warnings?: string[];
+            /** @description `true` if it was a draft when it was cancelled or postponed. Only staff see it. */
+            was_draft?: boolean | null;
             /** @description IANA time zone; by default the venue's. */
             zone?: string | null;
         };
@@ -14665,6 +14673,10 @@ export interface components {
             patch: {
                 [key: string]: unknown;
             };
+            /** @description The values that you have read for fields of the patch, with null for an absent one. If any has changed since, the request gets 409 with the reason `changed-meanwhile`. */
+            seen?: {
+                [key: string]: unknown;
+            } | null;
         };
         ShowtimeFigures: {
             cancelled: boolean;
@@ -15439,7 +15451,7 @@ export interface components {
         /** @description Current ticket prices in a tier. */
         TierPrices: {
             from?: components["schemas"]["Money"] | null;
-            /** @description The cheapest type that everybody can have now; absent if the tier has only one. It is the default type, or one with some of its quota left that is for no group: its name has none, such as children, and it has no `description` or is listed before the default type. */
+            /** @description The cheapest type that everybody can have now; absent if the tier has only one. It is the default type, or one with some of its quota left whose name says no more than that it is early, such as "Early bird" or "Phase 1". */
             suggested?: string | null;
             ticket_types: components["schemas"]["TicketPrice"][];
             tier: string;
