@@ -232,3 +232,19 @@ pub const PRIVATE_DRAFTS: u32 = 13;
 pub const OWN_CAPACITIES: u32 = 13;
 /// A ticket at a tier's only price has the tier's default type once it has several.
 pub const FIRST_TYPES: u32 = 13;
+/// A donation that was charged back is not owed, so nothing is set off against it or taken for it.
+pub const UNOWED_DONATIONS: u32 = 13;
+/// The rest of an invoice can be written off.
+pub const WRITE_OFFS: u32 = 13;
+/// A credit note has the number prefix of its own day, and a corrected invoice keeps its deadline.
+pub const CORRECTED_INVOICES: u32 = 13;
+/// The period of each bank statement is kept, and a month lists the gaps between them.
+pub const STATEMENT_PERIODS: u32 = 13;
+/// Leaving test mode voids what was bought in it.
+pub const VOIDED_TEST_SALES: u32 = 13;
+/// Staff are shown the payment methods that Stripe refuses.
+pub const REFUSED_METHODS: u32 = 13;
+/// Automatic erasure waits until nothing is owed either way.
+pub const ERASURE_AWAITS_MONEY: u32 = 13;
+/// A refund that was made at the provider is not booked a second time.
+pub const DASHBOARD_REFUNDS: u32 = 13;

@@ -112,6 +112,7 @@ class FakeStripe:
         self.charges_enabled, self.has_balance, self.may_read_disputes = True, True, True
         # The message with which every session is refused; a parameter that is refused, unless it is only about cards.
         self.refusing, self.invalid_parameter = None, None
+        self.refused_method = None
         # By request, the next calls that end in a stored 500: for each, whether its work is done nevertheless.
         self.server_errors = {}
         # Calls a second, for "all" and for each "endpoint", and the times of recent calls.
@@ -264,6 +265,8 @@ class FakeStripe:
             raise Refusal(400, self.refusing)
         if self.invalid_parameter in form and list(form[self.invalid_parameter]) != ["card"]:
             raise Refusal(400, "Invalid parameter.", param=self.invalid_parameter)
+        if self.refused_method in form["payment_method_options"]:
+            raise Refusal(400, "Invalid parameter.", param=f"payment_method_options[{self.refused_method}]")
         return self.create_session(form)
 
     def create_session(self, form, age_s=0):
@@ -333,7 +336,12 @@ class FakeStripe:
 
     def list_refunds(self, form):
         ids = [id for id in created_since(self.refunds, form) if form.get("payment_intent") in (None, self.refunds[id]["payment_intent"])]
-        return page("/v1/refunds", ids, form, lambda id: dict(self.refunds[id]))
+
+        def show(id):
+            is_expanded = "data.payment_intent" in form.get("expand", {}).values()
+            return self.refunds[id] | ({"payment_intent": self.intent(self.refunds[id]["payment_intent"])} if is_expanded else {})
+
+        return page("/v1/refunds", ids, form, show)
 
     # Disputes
 

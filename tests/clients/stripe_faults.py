@@ -103,7 +103,12 @@ def page_knows_the_buyer(shop):
     form = shop.fake.forms[session_of(shop, place(shop))]
     expect(("ada@example.org", "de"), (form["customer_email"], form["locale"]), "address and language")
     allowed = set(form["allowed_payment_method_types"].values())
-    expect((set(), set()), ({"card", "paypal", "ideal", "twint"} - allowed, allowed & DELAYED), "missing and delayed methods")
+    expect((set(), set()), ({"card", "paypal", "ideal", "pay_by_bank"} - allowed, allowed & DELAYED), "missing and delayed methods")
+    shop.fake.refused_method = "sunbit"
+    form = shop.fake.forms[session_of(shop, place(shop))]
+    expect({"sunbit"}, allowed - set(form["allowed_payment_method_types"].values()), "the methods that are left out")
+    until("the alert", lambda: shop.ask("GET", "/api/v1/payment-alerts").get("refused_methods") == ["sunbit"])
+    shop.fake.refused_method = None
     for parameter in ("customer_email", "payment_method_options"):
         shop.fake.invalid_parameter = parameter
         form = shop.fake.forms[session_of(shop, place(shop))]
@@ -345,7 +350,7 @@ def fees_and_payouts_are_imported(shop):
         until("the import", lambda: shop.fake.counts["balance calls"] > calls and provider_figures(shop, month)["fees"])
     statement = f"Date,Amount,Currency,Payer,Reference\n{today},300.00,EUR,Stripe Payments Europe,STRIPE\n".encode()
     headers = {"authorization": f"Bearer {shop.key}", "content-type": "text/csv"}
-    summary = json.loads(raw("POST", node.url + "/api/v1/bank-statements", statement, headers)[2])
+    summary = json.loads(raw("POST", node.url + "/api/v1/bank-statements?outgoing=none", statement, headers)[2])
     expect((1, 0), (summary["payouts"], summary["unmatched"]), "the credits on the statement")
     figures = provider_figures(shop, month)
     payouts = [(payout["reference"], payout["amount"], bool(payout["received_at"])) for payout in figures["payouts"]]

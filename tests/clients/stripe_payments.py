@@ -207,9 +207,9 @@ class Shop:
         expect((0, True), (agreed.returncode, "matches" in said), f"comparing: {said}")
         intent = fake.sessions[session]["payment_intent"]
         fake.create_refund({"payment_intent": intent, "amount": 100, "metadata": {}})
-        differs = self.run.at_stripe(self, "compare", "--stripe")
-        said = differs.communicate()[0]
-        expect((True, True), (differs.returncode != 0, paid in said), f"a refund made in Stripe's Dashboard: {said}")
+        self.order(paid, "a refund made in Stripe's Dashboard", lambda order: order["balance"]["charged_back"]["amount"] == 100)
+        expect(True, paid in [one["order"] for one in self.all("/api/v1/disputes?state=to_do&")], "the order is to do")
+        expect(0, self.run.at_stripe(self, "compare", "--stripe").wait(), "comparing after it is booked")
         return paid, intent
 
     def dispute(self, order, intent):
@@ -217,7 +217,7 @@ class Shop:
         dispute |= {"reason": "fraudulent", "created": int(time.time()), "evidence_details": {"due_by": 4_000_000_000}}
         for kind, status, listed in [("created", "needs_response", [order]), ("closed", "lost", [])]:
             self.fake.event(f"charge.dispute.{kind}", dispute | {"status": status})
-            self.order(order, f"a dispute that is {status}", lambda order: [d["state"] for d in order.get("disputes", [])] == [status])
+            self.order(order, f"a dispute that is {status}", lambda order: order["disputes"][0]["state"] == status and len(order["disputes"]) == 2)
             expect(listed, [one["order"] for one in self.all("/api/v1/disputes?state=open&")], "open disputes")
 
 
@@ -252,7 +252,7 @@ class Run:
         self.fake.connect(self.urls)
         self.shops = [Shop(self, founded["organization"], self.key, self.fake)]
         _, testing, live, other = self.fakes
-        for own in [[live, testing], [other]]:
+        for own in [[testing, live], [other]]:
             made = self.ask("POST", "/api/v1/organizations", {"name": "Theatre"})
             shop = Shop(self, made["id"], made["key"], self.fake)
             for fake in own:
@@ -321,7 +321,7 @@ class Run:
             try:
                 for buyer in bought[: ORDERS // 3]:
                     buyer.result()
-                switching.switch_to(self.fakes[2])
+                switching.switch_to(self.fakes[1])
                 rotating.replace_key()
                 self.kill_the_leader()
                 for shop in self.shops:
@@ -396,9 +396,20 @@ class Run:
             said += line
             if line.startswith(self.fake.url):
                 self.fake.pay(line.strip().rsplit("/", 1)[1])
-        expect((0, 5), (trial.wait(), said.count("ok  ")), f"try-stripe: {said}")
+        expect((0, 6), (trial.wait(), said.count("ok  ")), f"try-stripe: {said}")
         steps = self.shops[1].ask("POST", "/api/v1/stripe/test-payment", {"amount": {"amount": 1_000, "currency": "EUR"}})["steps"]
-        expect([{"step": step} for step in ("page", "release", "decline", "refund")], steps, "the test payment")
+        expect([{"step": step} for step in ("page", "release", "decline", "refund", "methods")], steps, "the test payment")
+
+    def going_live(self):
+        shop = self.shops[1]
+        expect(True, shop.ask("GET", "/api/v1/stripe")["test_sales"] > 0, "the test sales that would be voided")
+        shop.switch_to(self.fakes[2])
+
+        def valid_tickets():
+            orders = [order for order in shop.all("/api/v1/orders?") if order.get("test")]
+            return [ticket for order in orders for ticket in order["tickets"] if ticket["state"] == "valid"]
+
+        until("the end of the test sales", lambda: not valid_tickets())
 
 
 def plant_strays(fake, organization):
@@ -434,6 +445,7 @@ def main(folder):
             shop.dispute(*shop.compare())
         run.signatures()
         run.owners_trial()
+        run.going_live()
         run.secrets_stay_secret()
     finally:
         for node in run.nodes:

@@ -9,7 +9,7 @@ use zip::{CompressionMethod, ZipArchive};
 use crate::camt::BatchDetails;
 use crate::decoding::{self, ADVICE};
 use crate::statement_builder::{StatementBuilder, excerpt, quoted};
-use crate::{BYTES_MAX, ColumnMapping, Error, Format, Notice};
+use crate::{BYTES_MAX, Choices, Error, Format, Notice};
 
 const FILES_MAX: usize = 1_000;
 /// The most bytes in all unpacked files together. The sizes that the archive declares are not trusted.
@@ -81,7 +81,7 @@ fn for_each_file(bytes: &[u8], mut on_file: impl FnMut(String, &[u8])) -> Result
 pub(crate) fn read(
     bytes: &[u8],
     currency: &str,
-    mapping: Option<&ColumnMapping>,
+    choices: &Choices,
     builder: &mut StatementBuilder,
 ) -> Result<(), Error> {
     let (mut files, mut failures) = (Vec::new(), Vec::new());
@@ -97,14 +97,14 @@ pub(crate) fn read(
     let mut is_any_read = false;
     for (kind, name, text) in files {
         // A file that breaks off half way must not leave its first entries behind.
-        let trial = crate::read_text(&text, currency, mapping, &no_details, &mut StatementBuilder::new(&|_| None));
+        let trial = crate::read_text(&text, currency, choices, &no_details, &mut StatementBuilder::new(&|_| None));
         if let Err(error) = trial {
             failures.push((name, error));
             continue;
         }
         builder.start_file(&name, kind);
         let details = if kind == FileKind::CamtNotification { &no_details } else { &details };
-        crate::read_text(&text, currency, mapping, details, builder)?;
+        crate::read_text(&text, currency, choices, details, builder)?;
         is_any_read = true;
     }
     if !is_any_read {

@@ -23,7 +23,7 @@ const BYTES_MAX: usize = 64;
 
 /// Whether the day or the month comes first in a date that ends with the year.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum DateOrder {
+pub enum DateOrder {
     DayFirst,
     MonthFirst,
 }

@@ -42,6 +42,7 @@ mod statement_builder;
 
 pub use accounts::{bic, grouped, iban, may_be_account};
 pub use columns::{Column, ColumnMapping, Columns, Role};
+pub use dates::DateOrder;
 pub use likeness::{DAYS_APART_MAX, Likeness, Listing, Origin};
 pub use notices::{Notice, SkipCause};
 pub use qr::epc;
@@ -69,6 +70,11 @@ pub struct Statement {
     pub accounts: BTreeSet<String>,
     /// The days of all booked entries and closing balances.
     pub days: BTreeSet<Date>,
+    /// The balance before the first entry, if the file has it.
+    pub opening: Option<Balance>,
+    pub closing: Option<Balance>,
+    /// The lines that were read as credits although nothing in the file says which way their money went.
+    pub unsigned_lines: BTreeSet<usize>,
     /// The number of entries skipped because they are not incoming payments: debits and zero amounts.
     pub debits: usize,
     /// The number of entries skipped because the bank has not booked them.
@@ -79,6 +85,21 @@ pub struct Statement {
     pub notices: Vec<Notice>,
     /// How the columns of a CSV file were read. In an archive, these are the columns of its first CSV file.
     pub columns: Option<Columns>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Balance {
+    pub day: Date,
+    /// In millionths of the account's currency.
+    pub amount: i128,
+}
+
+/// What staff have said about a CSV file. Other formats ignore it.
+#[derive(Debug, Clone, Default)]
+pub struct Choices {
+    pub mapping: Option<ColumnMapping>,
+    /// For a file in which no date shows it.
+    pub date_order: Option<DateOrder>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -169,7 +190,7 @@ impl Error {
         Self { sentence: sentence.into(), columns: None }
     }
 
-    /// The file's columns, if it is a table that [`read_mapped`] could read with the right mapping.
+    /// The file's columns, if it is a table that [`read_with`] could read with the right mapping.
     pub fn columns(&self) -> Option<&Columns> {
         self.columns.as_ref()
     }
@@ -179,24 +200,15 @@ impl Error {
 /// file names none. `decimals` returns a currency's number of decimal places; if it returns `None`, the credit is
 /// listed as unreadable.
 pub fn read(bytes: &[u8], default_currency: &str, decimals: impl Fn(&str) -> Option<u8>) -> Result<Statement, Error> {
-    read_any(bytes, default_currency, &decimals, None)
+    read_with(bytes, default_currency, &decimals, &Choices::default())
 }
 
-/// Like [`read`], but the columns of a CSV file have the roles in `mapping`. Other formats ignore it.
-pub fn read_mapped(
-    bytes: &[u8],
-    default_currency: &str,
-    decimals: impl Fn(&str) -> Option<u8>,
-    mapping: &ColumnMapping,
-) -> Result<Statement, Error> {
-    read_any(bytes, default_currency, &decimals, Some(mapping))
-}
-
-fn read_any(
+/// Like [`read`], with what staff have said about the file.
+pub fn read_with(
     bytes: &[u8],
     default_currency: &str,
     decimals: &dyn Fn(&str) -> Option<u8>,
-    mapping: Option<&ColumnMapping>,
+    choices: &Choices,
 ) -> Result<Statement, Error> {
     if bytes.len() > BYTES_MAX {
         return Err(Error::new(format!("The file is larger than {} MB: export a shorter period.", BYTES_MAX >> 20)));
@@ -204,9 +216,9 @@ fn read_any(
     let currency = default_currency.trim().to_ascii_uppercase();
     let mut builder = StatementBuilder::new(decimals);
     if decoding::is_archive(bytes) {
-        archive::read(bytes, &currency, mapping, &mut builder)?;
+        archive::read(bytes, &currency, choices, &mut builder)?;
     } else {
-        read_text(&decoding::text(bytes, &currency)?, &currency, mapping, &BatchDetails::default(), &mut builder)?;
+        read_text(&decoding::text(bytes, &currency)?, &currency, choices, &BatchDetails::default(), &mut builder)?;
     }
     Ok(builder.finish())
 }
@@ -214,7 +226,7 @@ fn read_any(
 fn read_text(
     text: &str,
     currency: &str,
-    mapping: Option<&ColumnMapping>,
+    choices: &Choices,
     details: &BatchDetails,
     builder: &mut StatementBuilder,
 ) -> Result<(), Error> {
@@ -222,7 +234,7 @@ fn read_text(
     builder.set_format(format);
     match format {
         Format::Camt => camt::read(text, currency, details, builder),
-        Format::Csv => csv::read(text, currency, mapping, builder),
+        Format::Csv => csv::read(text, currency, choices, builder),
         Format::Mt940 => mt940::read(text, currency, builder),
     }
 }

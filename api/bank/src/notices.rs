@@ -73,11 +73,9 @@ impl fmt::Display for Notice {
                 "The amounts have no signs, so entries that lower the balance were read as debits. Check the oldest \
                  entry, which has no balance before it.",
             ),
-            Self::AmbiguousDates { line, text } => write!(
-                f,
-                "Dates such as \"{text}\" in line {line} were read with the day first. If the month comes first, \
-                 export a period with an entry after the 12th."
-            ),
+            Self::AmbiguousDates { line, text } => {
+                write!(f, "Dates such as \"{text}\" in line {line} could have the day or the month first.")
+            }
             Self::UnknownStatus { line, status } => write!(
                 f,
                 "Line {line} has the status \"{status}\" and was skipped. If that means booked, set the status \

@@ -8,7 +8,7 @@ use crate::entry_error::EntryError;
 use crate::identity::Identities;
 use crate::references::{self, Evidence, reference};
 use crate::{
-    Columns, Credit, Date, Doubt, ENTRIES_MAX, Error, Format, Notice, PAYER_CHARS_MAX, SkipCause, Statement,
+    Balance, Columns, Credit, Date, Doubt, ENTRIES_MAX, Error, Format, Notice, PAYER_CHARS_MAX, SkipCause, Statement,
     TEXT_CHARS_MAX, UnreadableEntry,
 };
 
@@ -152,6 +152,9 @@ impl<'a> StatementBuilder<'a> {
             doubtful: Vec::new(),
             accounts: BTreeSet::new(),
             days: BTreeSet::new(),
+            opening: None,
+            closing: None,
+            unsigned_lines: BTreeSet::new(),
             debits: 0,
             pending: 0,
             unreadable: Vec::new(),
@@ -179,6 +182,20 @@ impl<'a> StatementBuilder<'a> {
 
     pub(crate) fn add_day(&mut self, day: Option<Date>) {
         self.statement.days.extend(day);
+    }
+
+    /// Keeps the earliest opening balance.
+    pub(crate) fn add_opening(&mut self, balance: Option<Balance>) {
+        self.statement.opening = self.statement.opening.into_iter().chain(balance).min_by_key(|one| one.day);
+    }
+
+    /// Keeps the latest closing balance.
+    pub(crate) fn add_closing(&mut self, balance: Option<Balance>) {
+        self.statement.closing = self.statement.closing.into_iter().chain(balance).max_by_key(|one| one.day);
+    }
+
+    pub(crate) fn add_unsigned(&mut self, lines: &[usize]) {
+        self.statement.unsigned_lines.extend(lines);
     }
 
     /// Begins the next file of an archive. Files must come in the order of their kinds.

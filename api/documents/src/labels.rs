@@ -19,7 +19,7 @@ pub fn grouping_label(by: GroupBy, locale: Locale) -> &'static str {
         GroupBy::Tier => labels.price_tier,
         GroupBy::TicketType => labels.ticket_type,
         GroupBy::Tax => labels.tax_rate,
-        GroupBy::Method | GroupBy::Tender => labels.payment_method,
+        GroupBy::Method => labels.payment_method,
         GroupBy::Channel => labels.channel,
         GroupBy::Person => labels.person,
         GroupBy::Voucher => labels.promo_code,
@@ -93,6 +93,7 @@ pub fn posting_label(kind: PostingKind, locale: Locale) -> &'static str {
         PostingKind::Credited(..) => labels.refund_to_gift_voucher,
         PostingKind::CreditRestored(_) => labels.credit_restored,
         PostingKind::EarlyTransfer(..) => labels.early_transfer,
+        PostingKind::WrittenOff(_) => labels.written_off,
         PostingKind::CreditReceived(_) => labels.transfer_received,
         PostingKind::CreditReturned(_) => labels.transfer_returned,
         PostingKind::Movement => labels.cash_movement,
@@ -109,12 +110,13 @@ pub fn posting_label(kind: PostingKind, locale: Locale) -> &'static str {
 }
 
 /// The key and the display name of a report row. Days are in the given time zone.
-pub fn row_names(state: &State, key: &RowKey, locale: Locale, zone: &str) -> (String, String) {
+pub fn row_names(state: &State, by: GroupBy, key: &RowKey, locale: Locale, zone: &str) -> (String, String) {
     let labels = locale.labels();
     let named = |id: String, name: Option<&str>| (id, name.unwrap_or(labels.removed).to_owned());
     let translated = |id: &str, label: &str| (id.to_owned(), label.to_owned());
     let title = |event| state.event(event).map(|event| &*event.details.title);
     match key {
+        RowKey::None if matches!(by, GroupBy::Event | GroupBy::Showtime) => translated("", labels.without_performance),
         RowKey::None => translated("", labels.none),
         RowKey::Event(id) => named(id.to_string(), title(*id)),
         RowKey::Showtime(id) => named(id.to_string(), state.showtime(*id).and_then(|showtime| title(showtime.event))),

@@ -150,13 +150,6 @@ pub(super) fn attended<'a>(visits: &[Visit<'a>]) -> (usize, Option<&'a Showtime>
     (showtimes.len(), showtimes.pop())
 }
 
-/// What is unpaid on invoice, and what a chargeback has taken unless staff have written that off.
-pub(crate) fn debt(state: &State, order: &Order) -> i64 {
-    let disputed = state.disputes_of_order(order).next().map(|_| state.balance(order));
-    let charged_back = disputed.filter(|balance| !balance.is_written_off).map_or(0, |balance| balance.open_chargeback);
-    state.unpaid(order.organization, order.id) + charged_back
-}
-
 /// Amounts are listed for each currency, unless they are zero.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = CustomerTotals)]
@@ -172,7 +165,7 @@ pub(super) struct TotalsJson {
     donated: Vec<MoneyJson>,
     /// Unpaid invoices, awaited bank transfers, and chargebacks that have not been written off.
     pub(super) unpaid: Vec<MoneyJson>,
-    /// Refunds that have not reached the customer yet.
+    /// Refunds that have not reached the customer yet, and transfers that are to be sent back.
     pub(super) owed: Vec<MoneyJson>,
     pub(super) credit: Vec<MoneyJson>,
     /// Credit that cannot be spent while a payment is disputed.
@@ -199,8 +192,8 @@ impl TotalsJson {
                 if now_ms < order.placed_at_ms + YEAR_MS { order.kept_takings() } else { 0 }
             }),
             donated: sum(&|order| state.donated(order).into_iter().map(|(_, amount)| amount).sum()),
-            unpaid: sum(&|order| if order.awaits_transfer() { state.still_to_pay(order) } else { debt(state, order) }),
-            owed: sum(&|order| state.owed_to_buyer(order)),
+            unpaid: sum(&|order| state.debts(order).by_buyer),
+            owed: sum(&|order| state.debts(order).to_buyer),
             credit: sums(CreditJson::of_customer(state, id).into_iter().map(|credit| credit.balance)),
             credit_withheld: sums(credit::withheld_of_customer(state, id)),
         }

@@ -108,7 +108,8 @@ const SECTIONS: &[Section] = &[
         None => Vec::new(),
     }),
     ("invoices", &["Invoice"], |p| {
-        values(p.orders.iter().flat_map(|order| p.state.invoices_of(order.id)).map(|one| invoice_json(one)))
+        let invoices = p.orders.iter().flat_map(|order| p.state.invoices_of(order.id));
+        values(invoices.map(|one| invoice_json(p.state, one, p.state.now_ms())))
     }),
     ("bank_transfers", &["Credit"], |p| {
         let all = (!p.orders.is_empty()).then(|| p.state.credits_before(p.organization, CreditId(u128::MAX), false));

@@ -40,7 +40,8 @@ pub(super) fn own_invoices(source: &Source) -> impl Iterator<Item = &Invoice> {
 pub(super) fn invoices(source: &Source, output: &mut Output, name: &str) -> Written {
     // Two numbers may differ only in characters that a file name cannot have.
     let file = |invoice: &Invoice| format!("invoices/{:06}-{}.pdf", invoice.id.sequence, file_name(&invoice.number()));
-    output.items(name, own_invoices(source).map(|one| with(invoice_json(one), json!({ "file": file(one) }))))?;
+    let item = |one| with(invoice_json(&source.state, one, source.now_ms), json!({ "file": file(one) }));
+    output.items(name, own_invoices(source).map(item))?;
     own_invoices(source).try_for_each(|invoice| {
         let pdf = documents::invoice::render(&source.app.selling.fonts, invoice).map_err(|error| {
             tracing::error!(?error, "cannot write an invoice as a PDF");

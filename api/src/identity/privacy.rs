@@ -1,7 +1,7 @@
 //! `/api/v1/organizations/{organization}/erasures` and `…/retention`: erasing buyers' personal data, and how long it is
 //! kept.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::State as AxumState;
 use booking::command::rejection::Conflict;
@@ -47,10 +47,14 @@ pub(crate) struct ErasureJson {
     /// The number of the buyer's tickets for future showtimes. These tickets stay valid, but their holders can no
     /// longer be notified of changes.
     tickets_to_come: usize,
-    /// Refunds that have not reached the buyer yet, for each currency. Nobody can tell whose they are afterwards.
+    /// Refunds that have not reached the buyer yet, and transfers that are to be sent back, for each currency.
     owed: Vec<MoneyJson>,
-    /// What the buyer has still to pay on invoice or after a chargeback, for each currency.
+    /// What the buyer has still to pay on invoice, by transfer or after a chargeback, for each currency.
     unpaid: Vec<MoneyJson>,
+    /// How many invoices and credit notes keep the buyer's name and address.
+    invoices_kept: usize,
+    /// How many bank transfers keep the payer's name and IBAN until their money has been sent back.
+    transfers_kept: usize,
     /// The customer's credit. Its codes stay valid.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     credit: Vec<MoneyJson>,
@@ -112,14 +116,18 @@ impl ErasureJson {
         let sums = |amount: &dyn Fn(&Order) -> i64| {
             activity::sums(orders().map(|order| MoneyJson::new(amount(order), order.total.currency)))
         };
+        let transfers = orders().flat_map(|order| state.credits_of(order.id));
+        let kept_transfers = transfers.filter(|credit| credit.remainder > 0 && credit.payer.is_some());
         Self {
             orders: orders().count(),
             tickets_to_come: tickets_to_come.sum(),
-            owed: sums(&|order| state.owed_to_buyer(order)),
+            owed: sums(&|order| state.debts(order).to_buyer),
             credit: activity::sums(credit.map(|credit| credit.balance)),
             customer,
             emails: emails.to_vec(),
-            unpaid: sums(&|order| activity::debt(state, order)),
+            unpaid: sums(&|order| state.debts(order).by_buyer),
+            invoices_kept: orders().flat_map(|order| state.invoices_of(order.id)).count(),
+            transfers_kept: kept_transfers.map(|credit| credit.id).collect::<BTreeSet<_>>().len(),
             erased: false,
         }
     }
@@ -140,7 +148,7 @@ pub(crate) struct RetentionJson {
     description = "Removes the name, e-mail address, phone number, answers and notes from all orders of an address, \
         as well as the e-mails about them, tickets that were transferred to it, and its waitlist entries. A person's \
         customer record goes too, with its other addresses and merged records. Tickets, \
-        scans and totals remain. Cannot be undone. If several customers share the address, name one as `customer`.", request_body = ErasureBody,
+        scans, totals and invoices remain. Cannot be undone. If several customers share the address, name one as `customer`.", request_body = ErasureBody,
     responses((status = 200, description = "What was erased, or would be", body = ErasureJson)))]
 pub(crate) async fn erase(
     AxumState(app): AxumState<App>,
@@ -205,8 +213,8 @@ pub(crate) async fn read(
 
 #[utoipa::path(put, path = "/api/v1/organizations/{organization}/retention", tag = "Organization",
     summary = "Change how long buyers' personal data is kept",
-    description = "Also applies to past showtimes: data older than this is erased at once. All owners get an \
-        e-mail.",
+    description = "Also applies to past showtimes: data older than this is erased at once, except in orders for which \
+        money is owed either way. All owners get an e-mail.",
     request_body = RetentionJson, responses((status = 200, description = "The retention rule", body = RetentionJson)))]
 pub(crate) async fn update(
     AxumState(app): AxumState<App>,

@@ -1,10 +1,14 @@
 //! A link that shows one event's figures to somebody without an account, such as its promoter. It shows nothing about
 //! buyers, and changes nothing.
 
+use std::collections::BTreeMap;
+
 use axum::extract::State as AxumState;
 use booking::State;
 use booking::catalogue::{Event, Showtime, ShowtimeState};
 use booking::command::SetPromoterLink;
+use booking::finance::books::report::{Figures, GroupBy, ReportSpec, RowKey, Section};
+use booking::finance::money::Currency;
 use booking::ids::EventId;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -47,7 +51,7 @@ struct ShowtimeFiguresJson {
     cancelled: bool,
     postponed: bool,
     places: CountsJson,
-    /// Revenue from valid tickets, including fees and taxes.
+    /// As in a report: sales and exchanges minus refunds and write-offs, with fees, extras and taxes.
     takings: MoneyJson,
 }
 
@@ -111,9 +115,14 @@ fn event_of<'a>(app: &App, state: &'a State, token: &str) -> Option<&'a Event> {
     app.tokens.is_genuine(token, |keys| keys.promoter_link(event.id, index)).then_some(event)
 }
 
-fn showtime_figures(state: &State, showtime: &Showtime) -> Option<ShowtimeFiguresJson> {
+fn showtime_figures(
+    state: &State,
+    showtime: &Showtime,
+    report: &BTreeMap<Currency, Section>,
+) -> Option<ShowtimeFiguresJson> {
     let details = Some(&showtime.details).filter(|_| !showtime.is_private())?;
     let counts = state.inventory(showtime.id).map(|inventory| inventory.total()).unwrap_or_default();
+    let figures = report.get(&details.currency).and_then(|section| section.rows.get(&RowKey::Showtime(showtime.id)));
     Some(ShowtimeFiguresJson {
         starts_at: Time(details.starts_at_ms),
         zone: details.zone.to_string(),
@@ -121,8 +130,23 @@ fn showtime_figures(state: &State, showtime: &Showtime) -> Option<ShowtimeFigure
         cancelled: details.state == ShowtimeState::Cancelled,
         postponed: details.state == ShowtimeState::Postponed,
         places: CountsJson::new(&counts),
-        takings: MoneyJson::new(state.takings(showtime.id), details.currency),
+        takings: MoneyJson::new(figures.map_or(0, Figures::takings), details.currency),
     })
+}
+
+fn event_figures(state: &State, event: &Event) -> Vec<ShowtimeFiguresJson> {
+    let report = state.report(&ReportSpec {
+        organization: event.organization,
+        index: u64::MAX,
+        time_ms: 0..u64::MAX,
+        group_by: GroupBy::Showtime,
+        showtimes: Some(&|id| state.showtime(id).is_some_and(|showtime| showtime.event == event.id)),
+        start_of_day: &|at_ms| at_ms,
+    });
+    let showtimes = state.showtimes_of(event.id).filter_map(|showtime| showtime_figures(state, showtime, &report));
+    let mut showtimes: Vec<_> = showtimes.collect();
+    showtimes.sort_by_key(|showtime| showtime.starts_at.0);
+    showtimes
 }
 
 #[utoipa::path(get, path = "/api/v1/event-figures", tag = "Desk and books", summary = "Get an event's figures by its link",
@@ -131,12 +155,12 @@ fn showtime_figures(state: &State, showtime: &Showtime) -> Option<ShowtimeFigure
 pub(crate) async fn figures(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let FiguresQuery { token } = request.query()?;
     app.read(Consistency::Linearizable).await?;
-    let (at, state) = (Time(app.now_ms()), app.cluster.state());
     let gone = || Kind::NotFound.detail("the link has been revoked, or was not copied completely");
-    let event = event_of(&app, &state, &token).ok_or_else(gone)?;
-    let mut showtimes: Vec<_> = state.showtimes_of(event.id).filter_map(|one| showtime_figures(&state, one)).collect();
-    showtimes.sort_by_key(|showtime| showtime.starts_at.0);
+    let (at, index) = (Time(app.now_ms()), app.cluster.applied());
+    let state = Box::new(State::clone(&app.cluster.state()));
+    let event = event_of(&app, &state, &token).ok_or_else(gone)?.clone();
     let organization_name = state.organization(event.organization).ok_or_else(gone)?.name.to_string();
-    let figures = FiguresJson { title: event.details.title.to_string(), organization_name, at, showtimes };
-    Ok(ApiResponse::ok(&figures)?.at_index(state.index()))
+    let title = event.details.title.to_string();
+    let showtimes = app.finance.report_pool.run(move || event_figures(&state, &event)).await?;
+    Ok(ApiResponse::ok(&FiguresJson { title, organization_name, at, showtimes })?.at_index(index))
 }

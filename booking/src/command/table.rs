@@ -1137,7 +1137,7 @@ commands! {
     }
     /// Notes the last day of a bank statement that has been imported.
     159 RecordStatementEnd(RecordStatementEnd) -> () {
-        rule: bank_transfers::statements::record_end(state, cx, c)?,
+        rule: bank_transfers::periods::record(state, cx, c)?,
         since: RECONCILIATION, priority: New, weight: 1,
         audit: None,
         lost: Listed(T::Bank),

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{SetFund, text};
-use crate::finance::books::items::ItemKind;
+use crate::finance::books::items::{Item, ItemKind};
 use crate::finance::books::ledger::{Posting, PostingId};
 use crate::finance::books::require_organization;
 use crate::finance::refunds::split::RefundSplit;
@@ -125,41 +125,74 @@ impl State {
     }
 }
 
+/// An order's donations as some of its postings leave them.
+#[derive(Default)]
+struct Donations {
+    /// One for each line of the order, less refunds.
+    items: Vec<Item>,
+    open_chargeback: i64,
+    /// Chargebacks under older rules did not reach the donations in the books.
+    are_reduced: bool,
+}
+
+impl Donations {
+    fn add(&mut self, state: &State, posting: &Posting) {
+        for item in state.posting_items(posting.kind).into_iter().filter(|item| item.kind == ItemKind::Donation) {
+            match self.items.iter_mut().find(|other| other.source == item.source) {
+                Some(other) => other.gross += item.gross,
+                None => self.items.push(item),
+            }
+        }
+        self.open_chargeback += posting.uncovered_chargeback();
+        self.are_reduced |= posting.reduces_donations.is_some();
+    }
+
+    /// Each donation, with the part of it that has been charged back.
+    fn with_losses(&self) -> impl Iterator<Item = (Item, i64)> {
+        self.items.iter().scan(self.open_chargeback, |open, item| {
+            let lost = item.gross.min(*open).max(0);
+            *open -= lost;
+            Some((*item, lost))
+        })
+    }
+
+    fn booked_losses(&self) -> Vec<i64> {
+        self.with_losses().map(|(_, lost)| if self.are_reduced { lost } else { 0 }).collect()
+    }
+}
+
+impl Order {
+    fn has_donations(&self) -> bool {
+        self.stored_lines().iter().any(|line| line.kind() == ItemKind::Donation)
+    }
+}
+
 impl State {
     /// What an order has given to each fund, less refunds and chargebacks, in minor units.
     pub fn donated(&self, order: &Order) -> Vec<(FundId, i64)> {
-        let (mut given, mut charged_back) = (Vec::new(), None);
-        for (nth, line) in (0..).zip(order.stored_lines()).filter(|_| order.was_paid()) {
-            let Product::Donation { fund, .. } = line.product else { continue };
-            let refunded = order.refunds.iter().flat_map(|refund| order.refunded_lines(refund));
-            let kept = line.price - refunded.filter(|one| one.line == nth).map(|one| one.amount).sum::<i64>();
-            let open = charged_back.get_or_insert_with(|| self.open_chargeback(order.id));
-            let lost = kept.min(*open);
-            *open -= lost;
-            given.extend((kept > lost).then_some((fund, kept - lost)));
+        let mut donations = Donations::default();
+        if order.has_donations() {
+            self.postings_of(order.id).for_each(|(_, posting)| donations.add(self, posting));
         }
-        given
+        let given = donations.with_losses().filter_map(|(item, lost)| {
+            let Product::Donation { fund, .. } = item.order_line(order)?.product else { return None };
+            (item.gross > lost).then_some((fund, item.gross - lost))
+        });
+        given.collect()
     }
 
-    /// How much a posting adds to the charged-back part of its order's donations, in minor units.
-    pub(crate) fn charged_back_donations(&self, id: PostingId, posting: &Posting) -> i64 {
-        let is_donation = |kind| kind == ItemKind::Donation;
+    /// What a posting changes in the charged-back part of its order's donations, as items without a quantity.
+    pub(crate) fn charged_back_donations(&self, id: PostingId, posting: &Posting) -> Vec<Item> {
         let order = posting.kind.order().and_then(|id| self.order(id));
-        let Some(order) = order.filter(|order| order.stored_lines().iter().any(|line| is_donation(line.kind()))) else {
-            return 0;
-        };
-        let (mut counts, mut open, mut given, mut before) = (false, 0, 0, 0);
-        for (other_id, other) in self.postings_of(order.id) {
-            let items = self.posting_items(other.kind).into_iter();
-            given += items.filter(|item| is_donation(item.kind)).map(|item| item.gross).sum::<i64>();
-            open += other.uncovered_chargeback();
-            counts |= other.reduces_donations.is_some();
-            let after = if counts { open.min(given).max(0) } else { 0 };
-            if other_id == id {
-                return after - before;
-            }
-            before = after;
+        let Some(order) = order.filter(|order| order.has_donations()) else { return Vec::new() };
+        let mut donations = Donations::default();
+        for (_, earlier) in self.postings_of(order.id).take_while(|(other, _)| *other < id) {
+            donations.add(self, earlier);
         }
-        0
+        let before = donations.booked_losses().into_iter().chain(std::iter::repeat(0));
+        donations.add(self, posting);
+        let changes = donations.items.iter().zip(before.zip(donations.booked_losses()));
+        let items = changes.map(|(item, (before, after))| Item { quantity: 0, gross: before - after, ..*item });
+        items.filter(|item| item.gross != 0).collect()
     }
 }

@@ -1,9 +1,10 @@
 //! Buyers' personal data: erasing one buyer on request, and anonymizing all orders some months after their last
-//! showtime. Tickets, scans and amounts stay, so the ledger still balances.
+//! showtime, once nothing is owed either way. Tickets, scans and amounts stay, so the ledger still balances.
 //!
 //! Messages and finished waitlist entries also expire by themselves after 30 days. Accounts are deleted by their users
 //! (see `accounts`).
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -14,6 +15,7 @@ use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::reply::{Erased, Reply};
 use crate::command::{Actor, EraseBuyer, LeaveWaitlist, SetRetention, text};
 use crate::customers::erasure;
+use crate::finance::books::balance::Debts;
 use crate::finance::{lost_sales, terminations};
 use crate::identity::accounts::known_devices;
 use crate::ids::{CustomerId, EntryId, OrderId, OrganizationId, ShowtimeId};
@@ -30,7 +32,7 @@ use crate::selling::reservations::{self, Reservation};
 use crate::selling::waitlist::{Entry, Waitlist, joining};
 use crate::state::{Context, State};
 use crate::store::table::{Stored, Table, owner};
-use crate::{limits, rules_version};
+use crate::{Added, limits, rules_version};
 
 /// 30 days.
 const MONTH_MS: u64 = 2_592_000_000;
@@ -45,11 +47,27 @@ pub struct Retention {
     pub last_showtime: (u64, ShowtimeId),
     /// The last processed order of the showtime that follows `last_showtime`; 0 if none has been processed.
     pub last_order: OrderId,
+    pub waiting: Added<WaitingOrders, 13>,
+}
+
+/// The orders that are due to be anonymized, but for which money is still owed either way.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct WaitingOrders {
+    pub orders: BTreeSet<OrderId>,
+    pub checked_at_ms: u64,
 }
 
 impl Retention {
     fn period_ms(&self) -> u64 {
         u64::from(self.months) * MONTH_MS
+    }
+
+    fn is_waiting(&self, order: OrderId) -> bool {
+        self.waiting.as_ref().is_some_and(|waiting| waiting.orders.contains(&order))
+    }
+
+    fn next_check_ms(&self) -> Option<u64> {
+        self.waiting.as_ref().map(|waiting| waiting.checked_at_ms + limits::DAY_MS)
     }
 }
 
@@ -78,8 +96,13 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, actor: Actor, c: &SetRete
         return Ok(());
     };
     // Restart from the earliest showtime, so that a shorter period also applies to old showtimes.
-    let (upto, order) = ((0, ShowtimeId(0)), OrderId(0));
-    let retention = Retention { organization: c.organization, months, last_showtime: upto, last_order: order };
+    let retention = Retention {
+        organization: c.organization,
+        months,
+        last_showtime: (0, ShowtimeId(0)),
+        last_order: OrderId(0),
+        waiting: Added(None),
+    };
     state.privacy.retentions.insert(&mut cx.journal, id, Arc::new(retention));
     Ok(())
 }
@@ -273,7 +296,8 @@ pub(crate) fn archived_gift_orders_due(state: &State) -> impl Iterator<Item = Or
 /// order has no showtime, so the retention period starts when the order was placed.
 fn next_gift_order(state: &State) -> Option<(u64, OrderId)> {
     let first = |retention: &Retention| {
-        let (placed_at_ms, id) = state.oldest_gift_order(retention.organization)?;
+        let (placed_at_ms, id) =
+            state.gift_orders(retention.organization).find(|(_, id)| !retention.is_waiting(*id))?;
         Some((placed_at_ms.saturating_add(retention.period_ms()), id))
     };
     state.privacy.retentions.iter().filter_map(|(_, retention)| first(retention)).min()
@@ -295,6 +319,7 @@ pub(crate) fn next_due_ms(state: &State) -> Option<u64> {
         .map(|(due_ms, _)| due_ms)
         .chain(next_gift_order(state).map(|(due_ms, _)| due_ms))
         .chain(next_customer(state).map(|(due_ms, _)| due_ms))
+        .chain(state.privacy.retentions.iter().filter_map(|(_, retention)| retention.next_check_ms()))
         .min()
 }
 
@@ -308,9 +333,10 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
         && let Some((_, id)) = next_gift_order(state).filter(|(due_ms, _)| *due_ms <= cx.now_ms)
         && let Some(order) = state.order(id).cloned()
     {
-        editing::erase_personal_data(state, cx, Actor::Node, &order, true, EraseHolders::All);
+        anonymize_or_wait(state, cx, &order);
         budget -= 1;
     }
+    check_waiting(state, cx);
     while budget > 0
         && let Some((_, id)) = next_customer(state).filter(|(due_ms, _)| *due_ms <= cx.now_ms)
     {
@@ -325,6 +351,46 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
         let Some((_, id, start)) = due.min().filter(|(due_ms, ..)| *due_ms <= cx.now_ms) else { return };
         budget = budget.saturating_sub(anonymize_showtime(state, cx, id, start, budget).max(1));
     }
+}
+
+fn has_debts(state: &State, order: &Order) -> bool {
+    state.follows(rules_version::ERASURE_AWAITS_MONEY) && state.debts(order) != Debts::default()
+}
+
+fn anonymize_or_wait(state: &mut State, cx: &mut Context, order: &Order) {
+    if !has_debts(state, order) {
+        return editing::erase_personal_data(state, cx, Actor::Node, order, true, EraseHolders::All);
+    }
+    let none = WaitingOrders { orders: BTreeSet::new(), checked_at_ms: cx.now_ms };
+    state.privacy.retentions.update(&mut cx.journal, RetentionId(order.organization), |retention| {
+        retention.waiting.get_or_insert(none).orders.insert(order.id);
+    });
+}
+
+/// Anonymizes those of one organization's waiting orders that have been settled since the day before.
+fn check_waiting(state: &mut State, cx: &mut Context) {
+    let is_due = |retention: &Retention| retention.next_check_ms().is_some_and(|due_ms| due_ms <= cx.now_ms);
+    let due = state.privacy.retentions.iter().find(|(_, retention)| is_due(retention));
+    let Some((id, Some(mut waiting))) = due.map(|(id, retention)| (*id, retention.waiting.0.clone())) else { return };
+    let is_settled = |id: &&OrderId| state.order(**id).is_none_or(|order| !has_debts(state, order));
+    let settled = waiting.orders.iter().filter(is_settled).take(limits::ANONYMIZED_PER_TICK_MAX);
+    let settled: Vec<OrderId> = settled.copied().collect();
+    if settled.len() < limits::ANONYMIZED_PER_TICK_MAX {
+        waiting.checked_at_ms = cx.now_ms;
+    }
+    for id in settled {
+        waiting.orders.remove(&id);
+        if let Some(order) = state.order(id).cloned() {
+            anonymize_or_wait(state, cx, &order);
+        }
+    }
+    let waiting = Some(waiting).filter(|waiting| !waiting.orders.is_empty());
+    state.privacy.retentions.update(&mut cx.journal, id, |retention| *retention.waiting = waiting);
+}
+
+/// Whether an order stays in memory to be anonymized once its money is settled.
+pub(crate) fn is_waiting(state: &State, order: &Order) -> bool {
+    state.privacy.retentions.get(&RetentionId(order.organization)).is_some_and(|one| one.is_waiting(order.id))
 }
 
 /// Anonymizes the next orders of a showtime, at most `limit`. Returns how many orders were examined.
@@ -344,7 +410,7 @@ fn anonymize_showtime(
         let showtimes = order.each_showtime().filter_map(|id| state.showtime(id));
         // An order for several showtimes is kept until the retention period of the last one has ended.
         if showtimes.map(|showtime| showtime.details.starts_at_ms).max().is_some_and(|last| last <= cutoff_ms) {
-            editing::erase_personal_data(state, cx, Actor::Node, order, true, EraseHolders::All);
+            anonymize_or_wait(state, cx, order);
         }
     }
     let is_last = batch.len() < limit;
@@ -359,6 +425,9 @@ fn anonymize_showtime(
 pub(crate) fn rewind(state: &mut State, cx: &mut Context) {
     let now_ms = cx.now_ms;
     state.privacy.retentions.edit_all(&mut cx.journal, |retention| {
+        if let Some(waiting) = retention.waiting.as_mut() {
+            waiting.checked_at_ms = waiting.checked_at_ms.min(now_ms);
+        }
         let cutoff = (now_ms.saturating_sub(retention.period_ms()), ShowtimeId(0));
         if retention.last_showtime > cutoff {
             (retention.last_showtime, retention.last_order) = (cutoff, OrderId(0));

@@ -448,6 +448,8 @@ pub const INVOICE_FOOTER_CHARS_MAX: usize = 1_000;
 pub const DUE_DAYS_MAX: u16 = 365;
 /// Stripe accounts per organization, counting test and live modes separately, and including accounts no longer in use.
 pub const MERCHANT_ACCOUNTS_MAX: usize = 16;
+/// The payment methods that a provider can refuse.
+pub const PAYMENT_METHODS_MAX: usize = 100;
 /// Bytes of a sealed secret, such as a Stripe key.
 pub const SEALED_BYTES_MAX: usize = 512;
 pub const DISPUTES_PER_ORDER_MAX: usize = 16;

@@ -353,6 +353,9 @@ impl State {
         if version >= rules_version::CHANGE_FEED && !self.follows(rules_version::CHANGE_FEED) {
             change_feed::open(self, cx);
         }
+        if version >= rules_version::VOIDED_TEST_SALES && !self.follows(rules_version::VOIDED_TEST_SALES) {
+            crate::finance::merchants::test_sales::start_for_all(self, cx);
+        }
         let starts_corrections = version >= rules_version::CORRECTIONS && !self.follows(rules_version::CORRECTIONS);
         // A node that does not support the version stops before it gets here (see the state machine in `raft`).
         self.meta.rules_version = self.meta.rules_version.max(version);

@@ -67,6 +67,7 @@ impl State {
             .chain(mailing)
             .chain(irreversible.map(|due_ms| due_ms.max(paused_until_ms)))
             .chain(example::removal::next_ms(self))
+            .chain(crate::finance::merchants::test_sales::next_ms(self))
             .chain(reservations::next_due_ms(self))
             .chain(calls::places::next_ms(self))
             .chain(wallets::next_due_ms(self))

@@ -290,7 +290,7 @@ records! {
     Certificates(only: ()) => certificates: certificates::DomainCertificates,
     /// The saved mail server. There is at most one such record.
     MailSettings(only: ()) => messages: messages::mail_server::MailSettings,
-    StatementEnd(id: OrganizationId) => bank: bank_transfers::statements::StatementEnd,
+    StatementEnd(id: OrganizationId) => bank: bank_transfers::periods::StatementEnd,
     BalanceChange(account: merchants::AccountId, at_ms: u64) => merchants: merchants::balance::BalanceChange,
     /// Whether the cluster has replaced others, or has been replaced. There is at most one such record.
     Succession(only: ()) => backups: backups::succession::Succession,

@@ -5,6 +5,7 @@ use crate::catalogue::{blocks, example};
 use crate::command::reply::Ticked;
 use crate::finance::bank_transfers::{credits, reminders};
 use crate::finance::books::{order_postings, schedule, set_offs};
+use crate::finance::merchants::test_sales;
 use crate::finance::refunds;
 use crate::identity::openid::signing;
 use crate::identity::privacy;
@@ -40,6 +41,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
             blocks::release::tick(state, cx);
         }
         example::removal::tick(state, cx);
+        test_sales::tick(state, cx);
         reservations::tick(state, cx);
         wallets::tick(state, cx);
         packages::renewal::tick::run(state, cx);

@@ -98,7 +98,7 @@ fn assert_same_answers(plain: &State, twin: &State, index: u64) {
         same!(s => s.posting(id), s.correction_of(id), posting.till.into_iter().flat_map(|id| s.postings_of_till(id, None)));
     }
     for showtimes in [None, Some(&(|id: ShowtimeId| id.0 % 2 == 1) as &dyn Fn(ShowtimeId) -> bool)] {
-        let (organization, time_ms, group_by) = (SHOP, 0..u64::MAX, GroupBy::Tender);
+        let (organization, time_ms, group_by) = (SHOP, 0..u64::MAX, GroupBy::Method);
         let spec =
             ReportSpec { organization, index: u64::MAX, time_ms, group_by, showtimes, start_of_day: &|at_ms| at_ms };
         same!(s => s.report(&spec));

@@ -4,10 +4,10 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use booking::State;
 use booking::command::MerchantChange;
 use booking::finance::merchants::AccountId;
 use booking::ids::OrganizationId;
+use booking::{State, rules_version};
 use raft::Cluster;
 use tokio::time::Instant;
 
@@ -36,7 +36,9 @@ pub(crate) async fn check_accounts<P: Provider>(cluster: &Cluster, payees: &Paye
                     || (elapsed >= INTERVAL_SELLING && unpaid.contains_key(&account))
                     || (elapsed >= INTERVAL_ALERTED && is_alerted())
             });
-            if is_due && let Ok(provider) = payees.open(account) {
+            let Ok(provider) = payees.open(account) else { continue };
+            report_refused_methods(cluster, &*provider, account, &organizations).await;
+            if is_due {
                 checked_at.insert(account, Instant::now());
                 check(cluster, &*provider, account, &organizations).await;
             }
@@ -75,6 +77,25 @@ async fn check(cluster: &Cluster, provider: &impl Provider, account: Option<Acco
         let change = MerchantChange::AccountChecked { account: account.map(|id| id.number), problem: problem.clone() };
         if let Err(error) = operations::change_merchant(cluster, organization, change).await {
             tracing::debug!(%organization, %error, "cannot record the check of a payment account");
+        }
+    }
+}
+
+async fn report_refused_methods(
+    cluster: &Cluster,
+    provider: &impl Provider,
+    account: Option<AccountId>,
+    sellers: &[OrganizationId],
+) {
+    let Some(methods) = provider.refused_methods() else { return };
+    for &organization in sellers {
+        let known = cluster.state().merchant(organization).and_then(|merchant| merchant.refused_methods.0.clone());
+        if known.unwrap_or_default() == methods || !cluster.state().follows(rules_version::REFUSED_METHODS) {
+            continue;
+        }
+        let change = MerchantChange::MethodsRefused { account: account.map(|id| id.number), methods: methods.clone() };
+        if let Err(error) = operations::change_merchant(cluster, organization, change).await {
+            tracing::debug!(%organization, %error, "cannot record the payment methods that are refused");
         }
     }
 }

@@ -136,7 +136,8 @@ fn sales(state: &State, activity: Activity, account: Option<AccountId>) -> BTree
             sales.entry(id).or_insert_with(|| LostSale::empty(organization, id)).refunds.push(made.refund);
         }
     }
-    for ReportDispute { organization, order, dispute } in activity.disputes {
+    let disputes = activity.disputes.into_iter().filter(|report| !state.is_booked_as_refund(report));
+    for ReportDispute { organization, order, dispute } in disputes {
         let sale = sales.entry(order).or_insert_with(|| LostSale::empty(organization, order));
         sale.disputes.get_or_insert_default().push(dispute);
     }

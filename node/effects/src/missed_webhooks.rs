@@ -61,6 +61,7 @@ fn news(state: &State, activity: Activity) -> Vec<(OrganizationId, Command)> {
         .disputes
         .into_iter()
         .filter(|report| report.dispute.is_news_to(state.disputes_of(report.organization, report.order)))
+        .filter(|report| !state.is_booked_as_refund(report))
         .map(|report| (report.organization, Command::ReportDispute(Box::new(report))));
     failures.filter(|(_, report)| !state.is_redundant_report(report)).chain(disputes).collect()
 }

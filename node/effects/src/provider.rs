@@ -192,6 +192,10 @@ pub trait Provider: Send + Sync + 'static {
     fn account_problem(&self) -> impl Future<Output = Result<Option<String>, CallError>> + Send {
         std::future::ready(Ok(None))
     }
+    /// The payment methods that the last payment page had to leave out; `None` if that is not known.
+    fn refused_methods(&self) -> Option<Vec<Box<str>>> {
+        None
+    }
     /// Captures the authorised amount. Refused unless the intent is authorised.
     fn capture(&self, intent: &str, payment: PaymentId) -> impl Future<Output = Result<Intent, CallError>> + Send;
     /// Cancels an intent. Refused if it has been captured.

@@ -64,8 +64,7 @@ pub(crate) async fn poll_payments<P: Provider>(cluster: &Cluster, payees: &Payee
         let (now_ms, mut unpaid) = (cluster.now_ms(), unpaid_orders(cluster, payees));
         let passes = unpaid.iter().map(|(account, orders)| {
             let is_due = |(id, at_ms): &&(OrderId, u64)| {
-                schedule.is_due(policy.poll_delay_initial, *id, *at_ms, now_ms)
-                    || lapses_before(cluster, *id, now_ms + 2 * policy.poll_check_interval.as_millis() as u64)
+                schedule.is_due(policy.poll_delay_initial, *id, *at_ms, now_ms) || is_last_chance(cluster, policy, *id)
             };
             let due = orders.iter().filter(is_due).map(|(id, _)| *id).collect();
             // While webhooks arrive, polls seldom find anything, so a rush gets no more of them than a quiet day.
@@ -95,13 +94,14 @@ async fn poll_account<P: Provider>(
 ) -> Vec<(OrderId, PollResult)> {
     let polls = futures_util::stream::iter(due).enumerate().map(|(nth, id)| async move {
         let has_room = nth < polls_max && Instant::now() < until;
-        (id, if has_room { poll_payment(cluster, payees, id).await } else { PollResult::Postponed })
+        (id, if has_room { poll_payment(cluster, payees, policy, id).await } else { PollResult::Postponed })
     });
     polls.buffer_unordered(policy.polls_max).collect().await
 }
 
 /// Somebody who has paid must not lose their seats to a late webhook, so an order is polled just before its deadline.
-fn lapses_before(cluster: &Cluster, id: OrderId, at_ms: u64) -> bool {
+fn is_last_chance(cluster: &Cluster, policy: &RetryPolicy, id: OrderId) -> bool {
+    let at_ms = cluster.now_ms() + 2 * policy.poll_check_interval.as_millis() as u64;
     cluster.state().order(id).and_then(|order| order.lapses_at_ms()).is_some_and(|lapses_ms| lapses_ms < at_ms)
 }
 
@@ -135,12 +135,23 @@ pub(crate) fn unpaid_orders<P>(cluster: &Cluster, payees: &Payees<P>) -> UnpaidO
     }
 }
 
-async fn poll_payment<P: Provider>(cluster: &Cluster, payees: &Payees<P>, id: OrderId) -> PollResult {
+async fn poll_payment<P: Provider>(
+    cluster: &Cluster,
+    payees: &Payees<P>,
+    policy: &RetryPolicy,
+    id: OrderId,
+) -> PollResult {
     let Some(order) = find_order(cluster, id) else { return PollResult::Unchanged };
     let intent =
         order.online().filter(|online| online.state() == OnlineState::Awaiting).and_then(OnlinePayment::intent);
     let (Some(intent), Ok(provider)) = (intent, payees.provider_for(cluster, id)) else { return PollResult::Unchanged };
-    match provider.poll_intent(intent).await {
+    // An ordinary poll pauses after a rate limit.
+    let read = if is_last_chance(cluster, policy, id) {
+        provider.read_intent(intent).await
+    } else {
+        provider.poll_intent(intent).await
+    };
+    match read {
         Ok(current) if current.status != IntentStatus::Awaiting => {
             tracing::info!(order = %id, status = ?current.status, "the provider says that a payment has changed");
             let reported = operations::report(cluster, &order, Some(current.id.clone()), current.to_event()).await;

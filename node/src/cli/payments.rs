@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use anyhow::Context;
+use booking::finance::merchants::disputes::DASHBOARD_REFUND;
 use clap::Subcommand;
 use client::{Address, NegativeResult, RestClient, items, percent_encode, table, text};
 use serde_json::{Value, json};
@@ -247,6 +248,9 @@ fn order_amounts(order: &Value) -> Amounts {
         let amount = |name| payment.get(name).and_then(|money| money["amount"].as_i64()).unwrap_or(0);
         sums.add(Amounts { captured: amount("captured"), refunded: amount("refunded") });
     }
+    let is_refund = |dispute: &&Value| dispute["reason"] == DASHBOARD_REFUND && dispute["state"] == "lost";
+    let in_dashboard = items(order, "disputes").iter().filter(is_refund);
+    sums.refunded += in_dashboard.filter_map(|refund| refund.pointer("/amount/amount")?.as_i64()).sum::<i64>();
     sums
 }
 

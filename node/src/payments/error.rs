@@ -38,6 +38,8 @@ pub(super) enum AmountError {
     UnsupportedCurrency(Currency),
     #[error("Stripe takes only whole amounts of {0}")]
     NotWhole(Currency),
+    #[error("Stripe takes only amounts of {0} whose third decimal is 0")]
+    ThirdDecimal(Currency),
     #[error("the amount {amount} in {currency}")]
     Inexact { amount: i64, currency: Currency },
 }

@@ -122,7 +122,8 @@ pub(super) fn made_refund(object: &Value, amount: i64, since_ms: u64) -> Result<
     let is_older = object.get("created").and_then(Value::as_u64).is_some_and(|created_s| created_s < since_ms / 1_000);
     let is_wanted =
         if order.is_some() { !is_older || has_failed || attempt > Some(0) } else { !is_older && !has_failed };
-    let Some(intent) = object.get("payment_intent").and_then(Value::as_str).filter(|_| is_wanted) else {
+    let intent = object.pointer("/payment_intent/id").or_else(|| object.get("payment_intent"));
+    let Some(intent) = intent.and_then(Value::as_str).filter(|_| is_wanted) else {
         return Ok(None);
     };
     // A refund from the provider's dashboard needs an id that is the same in every listing.

@@ -81,7 +81,9 @@ pub(crate) fn own_accounts(config: &config::Payments, home: &str) -> Result<Opti
     let address = config.stripe_url.parse().map_err(|why| ConfigErrors(vec![format!("payments.stripe_url: {why}")]))?;
     // The configured minimums apply only to the cluster's account.
     let least_amount = stripe::amounts::with_default_minimums(Vec::new());
-    Ok(Some(Arc::new(Accounts { address, home: home.to_owned(), least_amount, live_rates: stripe_rates(config) })))
+    let live_rates = stripe_rates(config);
+    let clients = stripe::accounts::ClientCache::default();
+    Ok(Some(Arc::new(Accounts { address, home: home.to_owned(), least_amount, live_rates, clients })))
 }
 
 /// A limit that is not set is Stripe's usual one.

@@ -38,7 +38,7 @@ async fn order_by_transfer(cluster: &mut Cluster, stage: &SalesFixture) -> (Call
             .await;
     let (cents, reference) = (order["total"]["amount"].as_i64().unwrap(), text(&order["transfer"], "reference"));
     let file = format!("Date,Name,Reference,Amount\n2026-12-21,Ada,{reference},{}.{:02}\n", cents / 100, cents % 100);
-    (Call { body: Some(file.into()), ..Call::new("POST", "/api/v1/bank-statements") }.bearer(&key), cents)
+    (Call { body: Some(file.into()), ..Call::new("POST", "/api/v1/bank-statements?outgoing=none") }.bearer(&key), cents)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

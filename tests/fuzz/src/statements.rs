@@ -3,7 +3,7 @@
 
 use std::collections::HashSet;
 
-use bank::{ColumnMapping, PAYER_CHARS_MAX, Role, TEXT_CHARS_MAX};
+use bank::{Choices, ColumnMapping, PAYER_CHARS_MAX, Role, TEXT_CHARS_MAX};
 
 use crate::allocation::within;
 
@@ -12,8 +12,9 @@ const ALLOCATED_BYTES_MAX: usize = 256 << 20;
 
 pub(crate) fn statement(bytes: &[u8]) {
     let mapping = ColumnMapping { roles: vec![Some(Role::Date), Some(Role::Text), None, Some(Role::Amount)] };
+    let choices = Choices { mapping: Some(mapping), date_order: None };
     let outcomes = within(ALLOCATED_BYTES_MAX, || {
-        [bank::read(bytes, "EUR", |_| Some(2)), bank::read_mapped(bytes, "EUR", |_| Some(2), &mapping)]
+        [bank::read(bytes, "EUR", |_| Some(2)), bank::read_with(bytes, "EUR", &|_| Some(2), &choices)]
     });
     for statement in outcomes.into_iter().flatten() {
         let mut identities = HashSet::new();

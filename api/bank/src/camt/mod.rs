@@ -1,5 +1,5 @@
-//! Interprets the entries of camt.052, camt.053 and camt.054 documents of any version. Of balances, only the day is
-//! used. `xml` does the parsing.
+//! Interprets the entries of camt.052, camt.053 and camt.054 documents of any version, and their balances. `xml`
+//! does the parsing.
 
 mod xml;
 
@@ -10,9 +10,11 @@ use crate::amounts::{self, Millionths};
 use crate::dates::{self, DateOrder};
 use crate::entry_error::EntryError;
 use crate::statement_builder::{Entry, RawPayment, StatementBuilder, Supplement, quoted, too_many_entries};
-use crate::{Date, Doubt, ENTRIES_MAX, Error};
+use crate::{Balance, Date, Doubt, ENTRIES_MAX, Error};
 
 const DATE_PATHS: [&str; 4] = ["BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"];
+const BALANCE_TYPE_PATHS: [&str; 2] = ["Tp/CdOrPrtry/Cd", "Tp/Cd"];
+const BALANCE_DATE_PATHS: [&str; 2] = ["Dt/Dt", "Dt/DtTm"];
 /// From version 07 of the CAMT formats on, a party's name is nested in a `Pty` element.
 const PAYER_PATHS: [&str; 4] =
     ["RltdPties/Dbtr/Nm", "RltdPties/Dbtr/Pty/Nm", "RltdPties/UltmtDbtr/Nm", "RltdPties/UltmtDbtr/Pty/Nm"];
@@ -89,9 +91,14 @@ fn is_booked(entry: &Element) -> bool {
 
 /// The day of a booked entry or of a closing balance.
 fn booked_day(element: &Element) -> Option<Date> {
-    let is_closing = element.first_text(&["Tp/CdOrPrtry/Cd", "Tp/Cd"]) == "CLBD";
-    let paths: &[&str] = if is_closing { &["Dt/Dt", "Dt/DtTm"] } else { &DATE_PATHS };
+    let is_closing = element.first_text(&BALANCE_TYPE_PATHS) == "CLBD";
+    let paths: &[&str] = if is_closing { &BALANCE_DATE_PATHS } else { &DATE_PATHS };
     dates::parse(element.first_text(paths), DateOrder::DayFirst).filter(|_| is_booked(element))
+}
+
+fn balance(element: &Element) -> Option<Balance> {
+    let day = dates::parse(element.first_text(&BALANCE_DATE_PATHS), DateOrder::DayFirst)?;
+    Some(Balance { day, amount: sign(element)? * parse_amount(element.find_all("Amt").first()?)? })
 }
 
 /// A reversal undoes an entry in the other direction.
@@ -117,6 +124,11 @@ pub(crate) fn read(
     xml::for_each_entry(text, |line, entry| {
         builder.add_account(entry.first_text(&["Id/IBAN", "Id/Othr/Id"]));
         builder.add_day(booked_day(entry));
+        match entry.first_text(&BALANCE_TYPE_PATHS) {
+            "OPBD" | "PRCD" => builder.add_opening(balance(entry)),
+            "CLBD" => builder.add_closing(balance(entry)),
+            _ => {}
+        }
         if &*entry.name != "Ntry" {
             return Ok(());
         }

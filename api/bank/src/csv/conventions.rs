@@ -21,10 +21,17 @@ pub(super) struct Conventions {
     pub(super) date_notice: Option<Notice>,
     /// The lines that only a falling balance marks as debits; `None` if the balance was not used for that.
     pub(super) debit_lines: Option<HashSet<usize>>,
+    /// The lines whose direction neither a sign nor the balance reveals.
+    pub(super) unsigned_lines: Vec<usize>,
 }
 
 impl Conventions {
-    pub(super) fn detect(header: &Header, records: &[Record], currency: &str) -> Result<Self, Error> {
+    pub(super) fn detect(
+        header: &Header,
+        records: &[Record],
+        currency: &str,
+        chosen: Option<DateOrder>,
+    ) -> Result<Self, Error> {
         let entries: Vec<&Record> = records.iter().filter(|record| header.is_dated(record)).collect();
         let mut separators = Vec::new();
         for role in [Role::Amount, Role::Credit, Role::Debit, Role::BatchItemAmount, Role::Balance] {
@@ -40,16 +47,34 @@ impl Conventions {
             Some(median) if !widths.contains(&header.named_width) => *median,
             _ => header.named_width,
         };
-        let (date_order, date_notice) = detect_date_order(header, &entries, currency)?;
-        let mut found = Self { date_order, decimal_separator: separator, width, date_notice, debit_lines: None };
-        if !header.has(Role::Direction) && !guessing::is_signed(header, records, currency) {
-            found.debit_lines = found.debits_by_balance(header, &entries, currency).filter(|lines| !lines.is_empty());
+        let (date_order, date_notice) = detect_date_order(header, &entries, chosen)?;
+        let mut found = Self {
+            date_order,
+            decimal_separator: separator,
+            width,
+            date_notice,
+            debit_lines: None,
+            unsigned_lines: Vec::new(),
+        };
+        if header.has(Role::Direction) || guessing::is_signed(header, records, currency) {
+            return Ok(found);
+        }
+        if let Some((oldest, debits)) = found.debits_by_balance(header, &entries, currency) {
+            found.unsigned_lines = vec![oldest];
+            found.debit_lines = Some(debits).filter(|lines| !lines.is_empty());
+        } else {
+            found.unsigned_lines = entries.iter().map(|record| record.line).collect();
         }
         Ok(found)
     }
 
-    /// The lines at which the balance falls, if every amount is the step from the balance before it.
-    fn debits_by_balance(&self, header: &Header, entries: &[&Record], currency: &str) -> Option<HashSet<usize>> {
+    /// The oldest line and those at which the balance falls, if every amount is the step from the balance before it.
+    fn debits_by_balance(
+        &self,
+        header: &Header,
+        entries: &[&Record],
+        currency: &str,
+    ) -> Option<(usize, HashSet<usize>)> {
         let row = |record: &&Record| {
             let value = |role| RawAmount::parse(header.cell(record, role), currency)?.value(self.decimal_separator);
             Some((header.booked(record, self.date_order), record.line, value(Role::Amount)?, value(Role::Balance)?))
@@ -65,19 +90,19 @@ impl Conventions {
                 }
                 debits.extend((after < before).then_some(*line));
             }
-            Some(debits)
+            Some((rows.first()?.1, debits))
         });
         // Equal amounts on one day fit in either order, and are more likely to be tickets than bills.
-        readings.min_by_key(HashSet::len)
+        readings.min_by_key(|(_, debits)| debits.len())
     }
 }
 
-/// Detects the order of day and month. If no date reveals the order, the day comes first, as at European banks. For an
-/// account in US dollars, an ambiguous date is an error instead.
+/// Detects the order of day and month. If no date reveals the order and none was chosen, the day comes first, with a
+/// notice.
 fn detect_date_order(
     header: &Header,
     entries: &[&Record],
-    currency: &str,
+    chosen: Option<DateOrder>,
 ) -> Result<(DateOrder, Option<Notice>), Error> {
     let (mut day_first, mut month_first, mut ambiguous) = (None, None, None);
     for record in entries {
@@ -98,13 +123,10 @@ fn detect_date_order(
              exported it, without saving it in a spreadsheet."
         ))),
         (None, Some(_), _) => Ok((DateOrder::MonthFirst, None)),
-        (None, None, Some((line, _))) if currency == "USD" => Err(Error::new(format!(
-            "The date in line {line} could have the day or the month first: export a period that includes a payment after the \
-             12th of a month."
-        ))),
-        (None, None, Some((line, cell))) => {
-            Ok((DateOrder::DayFirst, Some(Notice::AmbiguousDates { line, text: excerpt(cell) })))
-        }
+        (None, None, Some((line, cell))) => Ok(match chosen {
+            Some(order) => (order, None),
+            None => (DateOrder::DayFirst, Some(Notice::AmbiguousDates { line, text: excerpt(cell) })),
+        }),
         _ => Ok((DateOrder::DayFirst, None)),
     }
 }

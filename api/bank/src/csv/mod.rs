@@ -17,7 +17,7 @@ use crate::amounts::{self, Millionths, RawAmount};
 use crate::decoding::{ADVICE, LineCounter};
 use crate::entry_error::EntryError;
 use crate::statement_builder::{Entry, ParsedEntry, RawPayment, StatementBuilder, Supplement, excerpt, quoted};
-use crate::{ColumnMapping, Columns, Date, Doubt, Error, Notice, Role, SkipCause, dates};
+use crate::{Balance, Choices, Columns, Date, Doubt, Error, Notice, Role, SkipCause, dates};
 
 struct Table<'a> {
     header: Header,
@@ -37,7 +37,7 @@ type ParsedLine = Result<ParsedEntry, SkipCause>;
 pub(crate) fn read(
     text: &str,
     default_currency: &str,
-    mapping: Option<&ColumnMapping>,
+    choices: &Choices,
     builder: &mut StatementBuilder,
 ) -> Result<(), Error> {
     let start = header::find(text, default_currency).or_else(|| preview::find_by_values(text, default_currency));
@@ -45,7 +45,7 @@ pub(crate) fn read(
         start.ok_or_else(|| Error::new(format!("No line of this file has both a date and an amount: {ADVICE}.")))?;
     let mut records = splitter.read_all(text, position, header.named_width)?;
     let recognised = header.clone();
-    if let Some(mapping) = mapping {
+    if let Some(mapping) = &choices.mapping {
         header.apply(mapping, default_currency);
     }
     if !header.is_complete() {
@@ -59,9 +59,11 @@ pub(crate) fn read(
     };
     let other_table = records.iter().position(is_other_table).and_then(|at| records.drain(at..).next());
     join_unquoted_text(&header, splitter.separator, &mut records);
-    let guesses = if mapping.is_none() { guessing::refine(&mut header, &records, &currency) } else { Vec::new() };
+    let guesses =
+        if choices.mapping.is_none() { guessing::refine(&mut header, &records, &currency) } else { Vec::new() };
     let columns = preview::describe(&header, splitter.separator, &records);
-    let conventions = Conventions::detect(&header, &records, &currency)?;
+    let conventions = Conventions::detect(&header, &records, &currency, choices.date_order)?;
+    builder.add_unsigned(&conventions.unsigned_lines);
     for notice in guesses.into_iter().chain(column_notices(&header, &conventions, &records, &currency)) {
         builder.notice(notice);
     }
@@ -81,6 +83,9 @@ pub(crate) fn read(
         unterminated_line: records.last().map(|record| record.line).filter(|_| !text.ends_with(['\r', '\n'])),
         header,
     };
+    let (opening, closing) = table.balances(&records).unzip();
+    builder.add_opening(opening.filter(|_| table.conventions.unsigned_lines.is_empty()));
+    builder.add_closing(closing);
     let mut rest = records.as_slice();
     while let Some((record, following)) = rest.split_first() {
         rest = table.add_entry(record, following, builder)?;
@@ -162,6 +167,25 @@ fn continued_text(entry: &Record, continuation: &Record) -> String {
 }
 
 impl Table<'_> {
+    /// The balances before and after an entry.
+    fn step(&self, record: &Record) -> Option<(Balance, Balance)> {
+        let day = self.header.booked(record, self.conventions.date_order)?;
+        let has_balance = !is_blank(self.header.cell(record, Role::Balance));
+        let after = self.parse_amount(record, Role::Balance).ok().filter(|_| has_balance)?;
+        let debit = if self.header.has(Role::Credit) { self.parse_amount(record, Role::Debit).ok()?.abs() } else { 0 };
+        Some((Balance { day, amount: after - self.amount(record).ok()? + debit }, Balance { day, amount: after }))
+    }
+
+    /// The opening and the closing balance, if each entry leads to the next one, from the top or from the bottom.
+    fn balances(&self, records: &[Record]) -> Option<(Balance, Balance)> {
+        let in_file: Vec<_> = records.iter().filter_map(|record| self.step(record)).collect();
+        let reversed: Vec<_> = in_file.iter().rev().copied().collect();
+        let steps = [in_file, reversed].into_iter().find(|steps| {
+            steps.is_sorted_by(|(_, after), (before, _)| after.amount == before.amount && after.day <= before.day)
+        })?;
+        Some((steps.first()?.0, steps.last()?.1))
+    }
+
     fn is_batch_item(&self, record: &Record) -> bool {
         !is_blank(self.header.cell(record, Role::BatchItemAmount)) && self.header.amounts(record).next().is_none()
     }

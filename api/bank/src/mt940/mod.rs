@@ -8,7 +8,7 @@ use crate::amounts::{self, Millionths};
 use crate::dates::{self, DateOrder};
 use crate::entry_error::EntryError;
 use crate::statement_builder::{Entry, ParsedEntry, RawPayment, StatementBuilder, Supplement, quoted};
-use crate::{Date, Doubt, Error};
+use crate::{Balance, Date, Doubt, Error};
 
 /// Only these start a field, since a wrapped text can also begin a line with something like `:12:`.
 const TAGS: &str = "13 13D 20 21 25 25P 28 28C 28D 34F 60 60F 60M 61 62 62F 62M 64 65 86 90C 90D NS";
@@ -78,11 +78,12 @@ pub(crate) fn read(text: &str, default_currency: &str, builder: &mut StatementBu
                 }
                 let code = field.first_line().get(7..10).and_then(|code| amounts::currency(code, default_currency));
                 currency = code.unwrap_or(currency);
+                builder.add_opening(balance(field.first_line()));
             }
             "62" | "62F" | "62M" => {
                 unclosed = None;
-                let day = field.first_line().get(1..7);
-                builder.add_day(day.and_then(|day| dates::parse(&format!("20{day}"), DateOrder::DayFirst)));
+                builder.add_day(balance_day(field.first_line()));
+                builder.add_closing(balance(field.first_line()));
             }
             "25" | "25P" => {
                 // The IBAN can follow a BIC, and be followed by the currency.
@@ -101,6 +102,16 @@ pub(crate) fn read(text: &str, default_currency: &str, builder: &mut StatementBu
         }
     }
     unclosed.map_or(Ok(()), |line| builder.add(line, Err(EntryError::CutOff)))
+}
+
+fn balance_day(field: &str) -> Option<Date> {
+    dates::parse(&format!("20{}", field.get(1..7)?), DateOrder::DayFirst)
+}
+
+/// Fields 60 and 62 have `C` or `D`, the day, the currency and the amount.
+fn balance(field: &str) -> Option<Balance> {
+    let sign = if field.starts_with('D') { -1 } else { 1 };
+    Some(Balance { day: balance_day(field)?, amount: sign * amounts::parse_number(field.get(10..)?, ',')? })
 }
 
 /// The first line of field 61.

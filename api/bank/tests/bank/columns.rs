@@ -6,7 +6,8 @@ use crate::samples::SAMPLES;
 use crate::{IBAN, REFERENCE, amounts, notices, read, read_in, sample, texts, unreadable};
 
 fn read_mapped(file: impl AsRef<[u8]>, roles: &[Option<Role>]) -> Statement {
-    bank::read_mapped(file.as_ref(), "EUR", |_| Some(2), &ColumnMapping { roles: roles.to_vec() }).unwrap()
+    let choices = bank::Choices { mapping: Some(ColumnMapping { roles: roles.to_vec() }), date_order: None };
+    bank::read_with(file.as_ref(), "EUR", &|_| Some(2), &choices).unwrap()
 }
 
 #[test]

@@ -25,20 +25,20 @@ pub(super) fn content(composer: &Composer, state: &State, report: &ScheduledRepo
     let (from, until) = (today.checked_sub(i64::from(days).days()).ok()?, today.yesterday().ok()?);
     let time_ms = time::day_start_ms(from, &time_zone)..time::day_start_ms(today, &time_zone);
     let mut cards = Vec::new();
-    for group_by in [GroupBy::Event, GroupBy::Tender] {
+    for group_by in [GroupBy::Event, GroupBy::Method] {
         let spec = ReportSpec {
             organization,
             index,
             time_ms: time_ms.clone(),
             group_by,
-            showtimes: Some(&|_| true),
+            showtimes: None,
             start_of_day: &|at_ms| at_ms,
         };
-        for (currency, section) in state.report(&spec) {
+        for (currency, section) in state.report(&spec).into_iter().filter(|(_, section)| !section.rows.is_empty()) {
             let mut rows: Vec<_> = section.rows.into_iter().collect();
             rows.sort_by_key(|(_, figures)| Reverse(figures.takings()));
             let lines = rows.iter().take(ROWS_MAX).map(|(key, figures)| {
-                let (_, name) = labels::row_names(state, key, locale, zone);
+                let (_, name) = labels::row_names(state, group_by, key, locale, zone);
                 line(locale, &name, figures, currency)
             });
             let more = (rows.len() > ROWS_MAX).then(|| "…".to_owned());

@@ -216,10 +216,12 @@ impl Batch<'_> {
         let number = number.chars().map(|c| if is_allowed(c) { c } else { '-' }).collect();
         let label = labels::posting_label(posting.kind, Locale::for_language(Some("de")));
         let online = posting.tenders.iter().find(|tender| tender.method == Method::Online);
-        let about = (posting.correction.as_ref().map(|correction| correction.reason.to_string()))
-            .or_else(|| posting.kind.order().map(|order| order.to_string()))
-            .or_else(|| online.map(|tender| tender.reference.to_string()));
-        Voucher { date, number, text: about.map_or_else(|| label.to_owned(), |about| format!("{label} {about}")) }
+        let references = journal.booking_references(posting);
+        let about = (posting.correction.as_ref().map(|correction| &*correction.reason))
+            .or_else(|| journal.bank_text(posting))
+            .or_else(|| online.filter(|_| references.is_empty()).map(|tender| &*tender.reference));
+        let parts = [label, &references, about.unwrap_or_default()].into_iter().filter(|part| !part.is_empty());
+        Voucher { date, number, text: parts.collect::<Vec<_>>().join(" ") }
     }
 
     fn header(&self, first: Date, zone: &TimeZone) -> String {

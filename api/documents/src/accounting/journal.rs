@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use booking::finance::bank_transfers::credits::Credit;
 use booking::finance::books::double_entry::{Account, EntryLine};
 use booking::finance::books::ledger::{Posting, PostingId, PostingKind};
 use booking::finance::books::month_report::MonthReport;
@@ -60,6 +61,7 @@ impl<'a> Journal<'a> {
             month.corrects,
             month.correction_reason,
             texts.booking_reference,
+            month.bank_text,
         ]
     }
 
@@ -111,6 +113,25 @@ impl<'a> Journal<'a> {
         note.or_else(|| documents().filter(|document| document.corrects.is_none()).last()).map(|found| found.number())
     }
 
+    /// The bank credit that a posting receives or returns.
+    fn credit(&self, posting: &Posting) -> Option<&'a Credit> {
+        let (PostingKind::CreditReceived(id) | PostingKind::CreditReturned(id)) = posting.kind else { return None };
+        self.state.credit(id).map(|credit| &**credit)
+    }
+
+    /// Of the posting's order, or of the orders that its bank credit was assigned to.
+    pub(super) fn booking_references(&self, posting: &Posting) -> String {
+        let assigned = self.credit(posting).into_iter().flat_map(|credit| credit.orders.iter().copied());
+        let orders = posting.kind.order().into_iter().chain(assigned);
+        let references = orders.filter_map(|order| Some(self.state.booking_reference(order)?.to_string()));
+        references.collect::<Vec<_>>().join(" ")
+    }
+
+    /// What the payer wrote on a transfer, for as long as that is kept.
+    pub(super) fn bank_text(&self, posting: &Posting) -> Option<&'a str> {
+        self.credit(posting)?.payer.as_ref().map(|payer| &*payer.text).filter(|text| !text.is_empty())
+    }
+
     /// The provider's id for the payment, fee or payout behind a line.
     fn provider_reference(&self, posting: &Posting, line: &EntryLine<'_>) -> Option<String> {
         let tender = line.tender.filter(|tender| tender.method == Method::Online)?;
@@ -159,7 +180,7 @@ impl<'a> Journal<'a> {
         let person = self.person(closed, posting.by).filter(|_| !state.is_own_purchase(posting));
         let (at, invoice) = (time::format_wall_time(id.at_ms, self.zone), self.invoice_number(id, posting));
         let correction = posting.correction.as_ref();
-        let booking_reference = order.map(|order| order.booking_reference().to_string());
+        let booking_reference = self.booking_references(posting);
         let row = |line: EntryLine<'_>| {
             let performance = line.item.and_then(|item| self.performance(closed, item.showtime(order?)?));
             let name = line.item.and_then(|item| Some(&item.order_line(order?)?.name));
@@ -178,7 +199,7 @@ impl<'a> Journal<'a> {
                 posting.kind.order().map_or(Cell::Empty, |order| Cell::Text(order.to_string())),
                 text(Some(self.account_label(line.account, posting.kind))),
                 Cell::Text(description),
-                line.item.map_or(Cell::Empty, |item| Cell::Count(item.quantity)),
+                line.item.filter(|item| item.quantity != 0).map_or(Cell::Empty, |item| Cell::Count(item.quantity)),
                 Cell::Text(posting.currency.to_string()),
                 side(line.amount),
                 side(-line.amount),
@@ -194,7 +215,8 @@ impl<'a> Journal<'a> {
                 text(self.provider_reference(posting, &line).as_deref()),
                 correction.map_or(Cell::Empty, |correction| Cell::Text(entry_number(correction.of))),
                 text(correction.map(|correction| &*correction.reason)),
-                text(booking_reference.as_deref()),
+                text(Some(&*booking_reference).filter(|references| !references.is_empty())),
+                text(self.bank_text(posting)),
             ]
         };
         state.entry_lines(id, posting).into_iter().map(row).collect()

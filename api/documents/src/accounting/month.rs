@@ -43,7 +43,12 @@ fn summary_rows(figures: &MonthFigures, zone: &str, locale: Locale) -> Vec<(Stri
     };
     add(
         texts.total,
-        &[(month.net_receipts, figures.takings()), (month.earned, figures.earned()), (texts.tax, figures.tax())],
+        &[
+            (month.net_receipts, figures.net_receipts()),
+            (month.earned, figures.earned()),
+            (texts.tax, figures.tax()),
+            (texts.takings, figures.takings()),
+        ],
     );
     for flow in &figures.flows {
         let (received, paid_back) = ((month.received, flow.received), (month.paid_back, -flow.paid_out));

@@ -18,7 +18,7 @@ use booking::finance::bank_transfers::transfers;
 use booking::finance::books::invoices::Invoice;
 use krilla::metadata::Metadata;
 
-use crate::fonts::Fonts;
+use crate::fonts::{Fonts, OMISSION};
 use crate::money::decimal_places;
 use crate::pdf_page::{Pdf, PdfError};
 use crate::spreadsheet::Locale;
@@ -50,6 +50,19 @@ pub fn render(fonts: &Fonts, invoice: &Invoice) -> Result<Vec<u8>, PdfError> {
         return pdf.finish();
     };
     factur_x::write(&sheet, metadata.authors(vec![fonts.printable(seller)]), xml, invoice.issued_at_ms)
+}
+
+/// The fields of the two parties that the fonts cannot print, not even in Latin letters.
+pub fn unprintable_fields(fonts: &Fonts, invoice: &Invoice) -> Vec<&'static str> {
+    let (seller, buyer) = (&invoice.settings.seller, &invoice.buyer);
+    let fields = [
+        ("seller.name", &seller.name),
+        ("seller.address", &seller.address),
+        ("buyer.name", &buyer.name),
+        ("buyer.address", &buyer.address),
+    ];
+    let is_omitted = |line: &str| !line.contains(OMISSION) && fonts.printable(line).contains(OMISSION);
+    fields.into_iter().filter(|(_, text)| text.lines().any(is_omitted)).map(|(name, _)| name).collect()
 }
 
 /// Whether a document is an electronic invoice. Older ones lack the details, and EN 16931 allows only two decimals.

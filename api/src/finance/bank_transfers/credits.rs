@@ -5,14 +5,15 @@ use booking::State;
 use booking::command::{DecideCredit, Decision, RecordCredit};
 use booking::finance::bank_transfers::credits::{Credit, CreditStatus};
 use booking::ids::{CreditId, OrderId};
-use booking::selling::orders::{BookingReference, OrderState};
+use booking::selling::orders::BookingReference;
 use documents::time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::corrections::{self, CorrectionJson, QuestionJson};
 use super::doubts::{self, DoubtJson};
-use super::suggestions::{self, SuggestionJson};
+use super::suggestions::{SuggestionJson, Suggestions};
+use super::verdicts::{self, CreditVerdict, ReturnReasonJson};
 use crate::app::App;
 use crate::finance::books::authorize_list;
 use crate::http::pagination::{Page, page};
@@ -30,6 +31,7 @@ enum CreditStateJson {
     Unmatched,
     Ignored,
     Paid,
+    /// Its order is part paid, and `missing` has the rest.
     Short,
     ToReturn,
     Returned,
@@ -38,15 +40,6 @@ enum CreditStateJson {
     /// Staff answered that it repeats an earlier record.
     Repeated,
     Reversed,
-}
-
-#[derive(Debug, Clone, Copy, Serialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-#[schema(as = BankCreditReason)]
-enum ReturnReasonJson {
-    Late,
-    Cancelled,
-    TooMuch,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -98,7 +91,9 @@ pub(crate) struct CreditJson {
     /// to be returned.
     rest: MoneyJson,
     orders: Vec<OrderNameJson>,
-    /// Why the money has to be returned.
+    /// What the order of a `short` credit has yet to pay.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    missing: Option<MoneyJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
     why: Option<ReturnReasonJson>,
     /// Whether staff typed the amount and nobody has checked it. Until then, the buyer is not told about an excess.
@@ -137,23 +132,22 @@ pub(super) fn order_names(state: &State, ids: &[OrderId]) -> Vec<OrderNameJson> 
 }
 
 pub(crate) fn view(state: &State, credit: &Credit) -> CreditJson {
+    view_with(state, &Suggestions::default(), credit)
+}
+
+fn view_with(state: &State, suggestions: &Suggestions, credit: &Credit) -> CreditJson {
     let payer = credit.payer.clone().unwrap_or_default();
-    let (credit_state, return_reason) = match state.credit_status(credit) {
-        CreditStatus::Unmatched => (CreditStateJson::Unmatched, None),
-        CreditStatus::Ignored => (CreditStateJson::Ignored, None),
-        CreditStatus::Paid => (CreditStateJson::Paid, None),
-        CreditStatus::Short => (CreditStateJson::Short, None),
-        CreditStatus::Returned => (CreditStateJson::Returned, None),
-        CreditStatus::Uncertain => (CreditStateJson::Uncertain, None),
-        CreditStatus::Repeated => (CreditStateJson::Repeated, None),
-        CreditStatus::Reversed => (CreditStateJson::Reversed, None),
-        CreditStatus::ToReturn(None | Some(OrderState::Failed)) => {
-            (CreditStateJson::ToReturn, Some(ReturnReasonJson::Late))
-        }
-        CreditStatus::ToReturn(Some(OrderState::Cancelled)) => {
-            (CreditStateJson::ToReturn, Some(ReturnReasonJson::Cancelled))
-        }
-        CreditStatus::ToReturn(Some(_)) => (CreditStateJson::ToReturn, Some(ReturnReasonJson::TooMuch)),
+    let CreditVerdict { status, missing, why } = verdicts::of(state, credit);
+    let credit_state = match status {
+        CreditStatus::Unmatched => CreditStateJson::Unmatched,
+        CreditStatus::Ignored => CreditStateJson::Ignored,
+        CreditStatus::Paid => CreditStateJson::Paid,
+        CreditStatus::Short => CreditStateJson::Short,
+        CreditStatus::Returned => CreditStateJson::Returned,
+        CreditStatus::Uncertain => CreditStateJson::Uncertain,
+        CreditStatus::Repeated => CreditStateJson::Repeated,
+        CreditStatus::Reversed => CreditStateJson::Reversed,
+        CreditStatus::ToReturn(_) => CreditStateJson::ToReturn,
     };
     CreditJson {
         id: credit.id,
@@ -166,7 +160,8 @@ pub(crate) fn view(state: &State, credit: &Credit) -> CreditJson {
         state: credit_state,
         rest: MoneyJson::new(credit.remainder, credit.amount.currency),
         orders: order_names(state, &credit.orders),
-        why: return_reason,
+        missing,
+        why,
         unconfirmed: credit.is_unconfirmed(),
         doubt: credit.doubt().map(Into::into),
         reverses: doubts::reversed_credit(state, credit).map(|other| ReversedJson {
@@ -181,7 +176,7 @@ pub(crate) fn view(state: &State, credit: &Credit) -> CreditJson {
             amount: payout.amount.into(),
             at: Time(payout.at_ms),
         }),
-        suggestions: suggestions::for_credit(state, credit),
+        suggestions: suggestions.for_credit(state, credit),
     }
 }
 
@@ -191,7 +186,7 @@ struct ListFilter {
 }
 
 #[utoipa::path(get, path = "/api/v1/bank-credits", tag = "Desk and books", summary = "List bank credits, newest first",
-    params(("state" = Option<String>, Query, description = "`open`: only those that are `unmatched`, `uncertain`, `short` or `to_return`")),
+    params(("state" = Option<String>, Query, description = "`open`: only those that are `unmatched` or `uncertain`, or have a `rest`")),
     responses((status = 200, description = "A page of credits", body = Page<CreditJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let (organization, query, ListFilter { state: wanted_state }) = authorize_list(&app, &request).await?;
@@ -201,7 +196,8 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let (limit, end) = (query.limit()?, query.after()?.unwrap_or(CreditId(u128::MAX)));
     let state = app.cluster.state();
     let credits = state.credits_before(organization, end, wanted_state.is_some());
-    Ok(ApiResponse::ok(&page(credits, limit, |credit| credit.id, |credit| view(&state, credit)))?
+    let suggestions = Suggestions::default();
+    Ok(ApiResponse::ok(&page(credits, limit, |credit| credit.id, |credit| view_with(&state, &suggestions, credit)))?
         .at_index(state.index()))
 }
 

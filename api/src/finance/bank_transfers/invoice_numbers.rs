@@ -133,16 +133,13 @@ impl<'a> InvoiceMatcher<'a> {
         ((self.state.still_to_pay(order) - (promised - recorded).max(0)).max(0), (recorded - promised).max(0))
     }
 
-    /// The invoices in the currency of `amount` that a text names, whether or not the amount fits. One that was
-    /// cancelled has to be named exactly; the money would then be sent back.
+    /// The invoices in the currency of `amount` that a text names, whether or not the amount fits. One that is
+    /// paid or cancelled has to be named exactly; the money would then be sent back.
     pub(super) fn named_invoices(self, text: &str, amount: Money) -> impl Iterator<Item = &'a Invoice> {
         let named = self.mentions(text).into_iter().filter(move |(invoice, mention)| {
-            let is_cancelled = self
-                .state
-                .order(invoice.order)
-                .is_some_and(|order| order.transfer_code().is_some() && !order.refunds.is_empty());
+            let takes_transfers = self.state.order(invoice.order).is_some_and(|order| order.transfer_code().is_some());
             self.open_amounts(invoice.order, amount) != (0, 0)
-                || (*mention == Mention::Exact && is_cancelled && invoice.currency == amount.currency)
+                || (*mention == Mention::Exact && takes_transfers && invoice.currency == amount.currency)
         });
         named.map(|(invoice, _)| invoice)
     }

@@ -1,6 +1,6 @@
 //! Bank transfers: an organization's bank account, and the instructions that a buyer needs to pay into it. `credits`,
-//! `corrections` and `suggestions` handle received payments. `statements` imports bank files, with `reading`,
-//! `columns`, `planning`, `doubts` and `invoice_numbers`. Matching credits to orders is in
+//! `verdicts`, `corrections` and `suggestions` handle received payments. `statements` imports bank files, with
+//! `reading`, `columns`, `questions`, `planning`, `doubts` and `invoice_numbers`. Matching credits to orders is in
 //! `booking::finance::bank_transfers`, and the file formats are in the `bank` crate.
 
 pub(crate) mod columns;
@@ -9,9 +9,11 @@ pub(crate) mod credits;
 mod doubts;
 pub(crate) mod invoice_numbers;
 mod planning;
+mod questions;
 mod reading;
 pub(crate) mod statements;
 mod suggestions;
+mod verdicts;
 
 use axum::extract::State as AxumState;
 use booking::State;

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use bank::{Likeness, Listing, Origin};
 use booking::command::{ImportStatement, StatementCredit, StatementLine, Verdict};
 use booking::finance::bank_transfers::credits::{Credit, CreditState, Payer};
+use booking::finance::bank_transfers::periods::StatementPeriod;
 use booking::finance::bank_transfers::questions::Counterpart;
 use booking::finance::bank_transfers::statements::{Doubt, Source};
 use booking::finance::bank_transfers::transfers;
@@ -33,6 +34,8 @@ pub(super) struct Line {
     /// The id that the credit has if it was imported under rules before version 9.
     pub(super) legacy_id: CreditId,
     pub(super) source: Source,
+    /// A credit of another file that reads the same, and may still be another payment.
+    twin: Option<CreditId>,
 }
 
 /// Converts the credits of one file.
@@ -109,6 +112,7 @@ impl LineBuilder {
             credit: StatementCredit { id, amount: Money { amount, currency: currency.parse().ok()? }, payer, codes },
             legacy_id: CreditId::mint(booked_ms, hash_parts(&[&organization, identity.as_bytes()])),
             source,
+            twin: None,
         })
     }
 }
@@ -194,6 +198,31 @@ fn likeness(line: &Listing, listings: &[Listing]) -> Likeness {
     deciding.map(|other| line.likeness(other)).max().unwrap_or(Likeness::Different)
 }
 
+/// Gives a line its own id if it reads like a credit of an earlier file that ended on the day on which this one begins.
+/// Without the bank's number, it may be a second payment on that day, unless the file repeats several and omits none.
+pub(super) fn separate_repeats(state: &State, organization: OrganizationId, own: &StatementPeriod, lines: &mut [Line]) {
+    let (day_ms, periods) = (own.first_day_ms, state.statement_periods(organization));
+    let covering = periods.iter().filter(|other| other.first_day_ms <= day_ms).map(|other| other.last_day_ms);
+    if covering.max() != Some(day_ms) || periods.contains(own) {
+        return;
+    }
+    let listed: HashSet<CreditId> = lines.iter().map(|line| line.credit.id).collect();
+    let layout = lines.first().map(|line| line.source.layout);
+    let earlier = state.credits_booked(organization, day_ms, day_ms + DAY_MS);
+    let earlier: HashSet<CreditId> =
+        earlier.filter(|credit| credit.source().map(|one| one.layout) == layout).map(|credit| credit.id).collect();
+    if earlier.len() > 1 && earlier.is_subset(&listed) {
+        return;
+    }
+    for line in lines.iter_mut().filter(|line| line.source.bank_reference.is_none()) {
+        let id = line.credit.id;
+        if earlier.contains(&id) {
+            line.twin = Some(id);
+            line.credit.id = CreditId::mint(day_ms, hash_parts(&[&id.0.to_be_bytes(), &own.last_day_ms.to_be_bytes()]));
+        }
+    }
+}
+
 /// The lines that have not been imported, each with its verdict.
 fn verdicts<'a>(state: &State, organization: OrganizationId, lines: &'a [Line]) -> Vec<(&'a Line, Verdict)> {
     let (mut taken, mut new) = (HashSet::new(), Vec::new());
@@ -201,12 +230,13 @@ fn verdicts<'a>(state: &State, organization: OrganizationId, lines: &'a [Line]) 
         taken.extend([transfer_of(credit)].into_iter().chain(counterpart(credit)));
     }
     for line in lines.iter().filter(|line| state.credit(line.credit.id).is_none()) {
-        if !line.legacy_credit(state).is_some_and(|credit| taken.insert(credit.id)) {
+        if line.twin.is_some() || !line.legacy_credit(state).is_some_and(|credit| taken.insert(credit.id)) {
             new.push(line);
         }
     }
     let mut transfers = earlier_transfers(state, organization, &new, &taken);
-    let mut verdicts: Vec<(&Line, Verdict)> = new.iter().map(|line| (*line, Verdict::New)).collect();
+    let mut verdicts: Vec<(&Line, Verdict)> =
+        new.iter().map(|line| (*line, line.twin.map_or(Verdict::New, Verdict::Perhaps))).collect();
     let listings: Vec<Listing> = new.iter().map(|line| line.listing()).collect();
     // The strongest matches come first, so that a weak one cannot take their transfers.
     for wanted in [Likeness::Identical, Likeness::Same, Likeness::Likely, Likeness::Possible] {

@@ -2,16 +2,21 @@
 
 use bank::{Notice, SkipCause};
 use booking::State;
+use booking::finance::bank_transfers::periods::StatementPeriod;
 use booking::finance::bank_transfers::statements::Doubt;
 use booking::ids::OrganizationId;
 use documents::money::decimal_places;
+use documents::time;
+use jiff::tz::TimeZone;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::columns::{self, ColumnsJson, RoleJson};
-use super::doubts;
 use super::planning::{self, Line, LineBuilder};
+use super::questions::{Answers, QuestionsJson};
+use super::{credits, doubts};
 use crate::finance::books::accounting::zone_of;
+use crate::http::problem::Problem;
 
 /// Keeps the response small when a file has many unreadable entries.
 const LISTED_UNREADABLE_MAX: usize = 100;
@@ -152,14 +157,23 @@ pub(crate) struct ImportJson {
     /// The first 1,000 other things that were left out or assumed, skipped lines last.
     warnings: Vec<WarningJson>,
     warning_count: usize,
-    /// The starts in UTC of the days that the file has for the organization's account, oldest first.
-    #[serde(skip)]
-    pub(super) days_ms: Vec<u64>,
+    /// The first day that the file covers. This and `until` are missing if it is for another account.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    from: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    until: Option<String>,
+}
+
+pub(super) struct Contents {
+    /// The file's credits, oldest first.
+    pub(super) lines: Vec<Line>,
+    pub(super) summary: ImportJson,
+    pub(super) questions: QuestionsJson,
+    pub(super) period: Option<StatementPeriod>,
 }
 
 pub(super) struct Reading {
-    /// The file's credits, oldest first, and a summary of its other entries.
-    pub(super) result: Result<(Vec<Line>, ImportJson), bank::Error>,
+    pub(super) result: Result<Contents, bank::Error>,
     pub(super) columns: Option<ColumnsJson>,
 }
 
@@ -167,23 +181,55 @@ fn columns_of(result: &Result<bank::Statement, bank::Error>) -> Option<&bank::Co
     result.as_ref().map_or_else(bank::Error::columns, |statement| statement.columns.as_ref())
 }
 
-/// Reads a file. `mapping` takes the place of the one that the organization has saved for the file's header.
 pub(super) fn read(
     state: &State,
     organization: OrganizationId,
     file: &[u8],
-    mapping: Option<bank::ColumnMapping>,
-) -> Reading {
+    answers: &Answers,
+    now_ms: u64,
+) -> Result<Reading, Problem> {
+    let unknown_role = || Problem::malformed("query", "roles", "expected roles of columns, separated by commas");
+    let roles = answers.roles.as_ref();
+    let mapping = roles.map(|roles| columns::mapping(roles.split(',')).ok_or_else(unknown_role)).transpose()?;
     let currency = super::account_currency(state, organization).to_string();
     let decimals = |code: &str| u8::try_from(decimal_places(code.parse().ok()?)).ok();
-    let recognised = bank::read(file, &currency, decimals);
+    let read_as = |mapping| {
+        bank::read_with(file, &currency, &decimals, &bank::Choices { mapping, date_order: answers.date_order() })
+    };
+    let recognised = read_as(None);
     let saved = columns_of(&recognised).and_then(|columns| state.column_mapping(organization, columns.fingerprint));
     let mapping = mapping.or_else(|| columns::mapping(saved?.roles.iter().map(|role| &**role)));
     let fallback = columns_of(&recognised).cloned();
-    let result = mapping.map_or(recognised, |mapping| bank::read_mapped(file, &currency, decimals, &mapping));
+    let result = if mapping.is_some() { read_as(mapping) } else { recognised };
     let columns = columns_of(&result).or(fallback.as_ref()).map(|columns| ColumnsJson::new(columns, saved.is_some()));
-    let result = result.map(|statement| convert(state, organization, layout(&statement, file), statement));
-    Reading { result, columns }
+    let today_ms = time::day_start_ms(time::date_of(now_ms, &zone_of(state, organization)), &TimeZone::UTC);
+    let mut result =
+        result.map(|statement| convert(state, organization, layout(&statement, file), statement, today_ms));
+    if let Ok(Contents { lines, summary, questions, period }) = &mut result {
+        summary.debits += answers.remove_outgoing(lines, questions)?;
+        summary.credits = lines.len();
+        answers.widen(period, today_ms)?;
+        if let Some(period) = period {
+            planning::separate_repeats(state, organization, period, lines);
+            summary.from = Some(credits::day(period.first_day_ms));
+            summary.until = Some(credits::day(period.last_day_ms));
+        }
+    }
+    Ok(Reading { result, columns })
+}
+
+/// A day in the future is a mistake, which must not vouch for the months up to it.
+fn period(statement: &bank::Statement, today_ms: u64) -> Option<StatementPeriod> {
+    let days = statement.days.iter().copied().chain(statement.credits.iter().map(|credit| credit.booked));
+    let days_ms = days.filter_map(planning::day_ms).filter(|day_ms| *day_ms <= today_ms);
+    let amount =
+        |balance: Option<bank::Balance>| balance.filter(|_| statement.accounts.len() < 2)?.amount.try_into().ok();
+    Some(StatementPeriod {
+        first_day_ms: days_ms.clone().min()?,
+        last_day_ms: days_ms.max()?,
+        opening: amount(statement.opening),
+        closing: amount(statement.closing),
+    })
 }
 
 /// Identifies the kind of export. The result is stored with each credit.
@@ -213,8 +259,10 @@ fn convert(
     organization: OrganizationId,
     layout: u64,
     statement: bank::Statement,
-) -> (Vec<Line>, ImportJson) {
-    let bank::Statement { format, credits, doubtful, accounts, days, debits, pending, unreadable, mut notices, .. } =
+    today_ms: u64,
+) -> Contents {
+    let period = period(&statement, today_ms);
+    let bank::Statement { format, credits, doubtful, accounts, debits, pending, unreadable, mut notices, .. } =
         statement;
     let zone = zone_of(state, organization);
     let is_own = |iban: &String| {
@@ -249,6 +297,13 @@ fn convert(
         }
     }
     doubts::mark_reversed(&mut lines);
+    let unsigned = lines.iter().filter(|line| statement.unsigned_lines.contains(&line.number));
+    let questions = QuestionsJson {
+        unsigned_lines: unsigned.map(|line| line.number).collect(),
+        ambiguous_date: notices
+            .into_iter()
+            .find_map(|notice| if let Notice::AmbiguousDates { text, .. } = notice { Some(text) } else { None }),
+    };
     let unreadable_count = unreadable.len();
     unreadable.truncate(LISTED_UNREADABLE_MAX);
     let summary = ImportJson {
@@ -257,15 +312,13 @@ fn convert(
             bank::Format::Csv => FormatJson::Csv,
             bank::Format::Mt940 => FormatJson::Mt940,
         },
-        credits: lines.len(),
         debits,
         pending,
         unreadable,
         unreadable_count,
         warnings,
         warning_count,
-        days_ms: days.into_iter().filter_map(planning::day_ms).filter(|_| has_own_days).collect(),
         ..ImportJson::default()
     };
-    (lines, summary)
+    Contents { lines, summary, questions, period: period.filter(|_| has_own_days) }
 }

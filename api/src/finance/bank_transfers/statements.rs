@@ -5,24 +5,24 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use axum::extract::State as AxumState;
-use booking::State;
 use booking::command::rejection::Conflict;
 use booking::command::{ImportStatement, RecordStatementEnd};
 use booking::finance::bank_transfers::credits::{Credit, CreditState, CreditStatus};
+use booking::finance::bank_transfers::periods::StatementPeriod;
 use booking::ids::{CreditId, OrganizationId};
-use documents::time;
-use jiff::tz::TimeZone;
-use serde::{Deserialize, Serialize};
+use booking::{Added, State, rules_version};
+use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::columns::{self, ColumnsJson};
+use super::columns::ColumnsJson;
 use super::credits::{self, OrderNameJson};
 use super::doubts::DoubtJson;
 use super::planning::{Line, plan};
-use super::reading::{ImportJson, Reading, read};
-use super::suggestions::{self, SuggestionJson};
+use super::questions::{Answers, QuestionsJson};
+use super::reading::{Contents, ImportJson, Reading, read};
+use super::suggestions::{SuggestionJson, Suggestions};
+use super::verdicts::{self, ReturnReasonJson};
 use crate::app::App;
-use crate::finance::books::accounting::zone_of;
 use crate::http::idempotency;
 use crate::http::outcome::CommandResultExt;
 use crate::http::problem::{Kind, Problem};
@@ -73,7 +73,7 @@ fn outcome<'a>(state: &'a State, line: &Line, imported: &Imported) -> (Outcome, 
     let first = credit.details.as_ref().and_then(|details| details.same_as).filter(|id| imported.relisted.contains(id));
     let matched = first.and_then(|id| state.credit(id)).filter(|first| first.state != CreditState::Unmatched);
     let credit = matched.unwrap_or(credit);
-    let outcome = match state.credit_status(credit) {
+    let outcome = match verdicts::of(state, credit).status {
         _ if credit.state == CreditState::Duplicate || credit.own_amount() == 0 => Outcome::Known,
         _ if state.payout_of_credit(credit.id).is_some() => Outcome::Payout,
         CreditStatus::Repeated | CreditStatus::Reversed => Outcome::Known,
@@ -135,27 +135,28 @@ async fn import_lines(
     }
 }
 
-/// Records how far a statement reaches, if no other has reached as far, and returns the log index. A day in the future
-/// is a mistake, which must not vouch for the months up to it.
-async fn record_end(
+/// Records what a statement covers, unless that is known, and returns the log index.
+async fn record_period(
     app: &App,
     request: &WriteRequest,
     organization: OrganizationId,
-    listed_ms: &[u64],
+    period: Option<StatementPeriod>,
 ) -> Result<Option<u64>, Problem> {
-    let today = time::date_of(app.now_ms(), &zone_of(&app.cluster.state(), organization));
-    let known_ms = app.cluster.state().statement_end_ms(organization);
-    let last_ms = listed_ms.iter().copied().rfind(|day_ms| time::date_of(*day_ms, &TimeZone::UTC) <= today);
-    let Some(day_ms) = last_ms.filter(|_| last_ms > known_ms) else { return Ok(None) };
-    let command = request.command_request(idempotency::minted(), RecordStatementEnd { organization, day_ms });
-    let result = app.cluster.propose(organization, command).await?;
+    let is_new = |period: &StatementPeriod| !app.cluster.state().statement_periods(organization).contains(period);
+    let Some(period) = period.filter(is_new) else { return Ok(None) };
+    let is_kept = app.cluster.state().follows(rules_version::STATEMENT_PERIODS);
+    let command =
+        RecordStatementEnd { organization, day_ms: period.last_day_ms, period: Added(is_kept.then_some(period)) };
+    let result = app.cluster.propose(organization, request.command_request(idempotency::minted(), command)).await?;
     result.accepted()?;
     Ok(Some(result.index))
 }
 
 #[utoipa::path(post, path = "/api/v1/bank-statements", tag = "Desk and books", summary = "Import a bank statement",
     description = "CAMT, MT940 or CSV, or a ZIP archive of such files, up to 10 MB. Credits pay the orders whose \
-        references or invoice numbers they have. Those that were imported before change nothing.",
+        references or invoice numbers they have. Those that were imported before change nothing. A file whose preview \
+        has `questions` is refused with the reason `statement-in-doubt` until they are answered.",
+    params(Answers),
     request_body(content = String, content_type = "application/octet-stream"),
     responses((status = 200, description = "What became of its entries", body = ImportJson)))]
 pub(crate) async fn import(
@@ -164,12 +165,17 @@ pub(crate) async fn import(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     request.idempotency()?;
-    let ((state, _), file) = (current_state(&app).await?, request.body.clone());
-    let reading = app.finance.report_pool.run(move || read(&state, organization, &file, None)).await?;
-    let (lines, mut summary) = reading.result.map_err(|error| Kind::RuleViolated.detail(error.to_string()))?;
+    let ((state, _), file, now_ms) = (current_state(&app).await?, request.body.clone(), app.now_ms());
+    let answers: Answers = request.query()?;
+    let work = move || {
+        let reading = read(&state, organization, &file, &answers, now_ms)?;
+        let contents = reading.result.map_err(|error| Kind::RuleViolated.detail(error.to_string()))?;
+        answers.check(&contents.questions).map(|()| contents)
+    };
+    let Contents { lines, mut summary, period, .. } = app.finance.report_pool.run(work).await??;
     let lines = Arc::new(lines);
     let (imported, index) = Box::pin(import_lines(&app, &request, organization, &lines)).await?;
-    let index = Box::pin(record_end(&app, &request, organization, &summary.days_ms)).await?.unwrap_or(index);
+    let index = Box::pin(record_period(&app, &request, organization, period)).await?.unwrap_or(index);
     app.catch_up(index).await?;
     let state = State::clone(&app.cluster.state());
     count(&mut summary, &state, &lines, &imported);
@@ -185,6 +191,11 @@ struct LineJson {
     payer: String,
     text: String,
     outcome: Outcome,
+    /// What the order of a `short` line would have yet to pay.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    missing: Option<MoneyJson>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    why: Option<ReturnReasonJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
     doubt: Option<DoubtJson>,
     orders: Vec<OrderNameJson>,
@@ -193,7 +204,7 @@ struct LineJson {
     suggestions: Vec<SuggestionJson>,
 }
 
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Default, Serialize, ToSchema)]
 #[schema(as = BankPreview)]
 pub(crate) struct PreviewJson {
     /// What importing the file would report. It is missing if the file cannot be read.
@@ -202,6 +213,7 @@ pub(crate) struct PreviewJson {
     /// Why a table cannot be read with these columns.
     #[serde(skip_serializing_if = "Option::is_none")]
     refusal: Option<String>,
+    questions: QuestionsJson,
     /// Up to 2,000 credits, those that need attention first.
     lines: Vec<LineJson>,
     /// Only for CSV files.
@@ -209,15 +221,10 @@ pub(crate) struct PreviewJson {
     columns: Option<ColumnsJson>,
 }
 
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct PreviewQuery {
-    roles: Option<String>,
-}
-
 fn preview_lines(state: &State, lines: &[Line], imported: &Imported) -> Vec<LineJson> {
     let mut outcomes: Vec<_> = lines.iter().map(|line| (line, outcome(state, line, imported))).collect();
     outcomes.sort_by_key(|(line, (outcome, _))| (*outcome, line.number));
+    let suggestions = Suggestions::default();
     let json = outcomes.into_iter().take(PREVIEW_LINES_MAX).map(|(line, (outcome, credit))| LineJson {
         line: line.number,
         booked: credits::day(line.booked_ms()),
@@ -225,17 +232,18 @@ fn preview_lines(state: &State, lines: &[Line], imported: &Imported) -> Vec<Line
         payer: line.credit.payer.name.to_string(),
         text: line.credit.payer.text.to_string(),
         outcome,
+        missing: credit.and_then(|credit| verdicts::of(state, credit).missing),
+        why: credit.and_then(|credit| verdicts::of(state, credit).why),
         doubt: credit.and_then(Credit::doubt).map(Into::into),
         orders: credit.map(|credit| credits::order_names(state, &credit.orders)).unwrap_or_default(),
-        suggestions: credit.map(|credit| suggestions::for_credit(state, credit)).unwrap_or_default(),
+        suggestions: credit.map(|credit| suggestions.for_credit(state, credit)).unwrap_or_default(),
     });
     json.collect()
 }
 
 #[utoipa::path(post, path = "/api/v1/bank-statement-previews", tag = "Desk and books", summary = "Preview a bank statement",
     description = "Says what importing the file would do, and changes nothing.",
-    params(("roles" = Option<String>, Query,
-        description = "A column mapping to try: a `BankColumnRole` for each column, separated by commas")),
+    params(Answers),
     request_body(content = String, content_type = "application/octet-stream"),
     responses((status = 200, description = "What would become of its entries", body = PreviewJson)))]
 pub(crate) async fn preview(
@@ -243,17 +251,15 @@ pub(crate) async fn preview(
     LargeWriteRequest(request): LargeWriteRequest<{ bank::BYTES_MAX }>,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let unknown_role = || Problem::malformed("query", "roles", "expected roles of columns, separated by commas");
-    let roles = request.query::<PreviewQuery>()?.roles;
-    let mapping = roles.map(|roles| columns::mapping(roles.split(',')).ok_or_else(unknown_role)).transpose()?;
+    let answers: Answers = request.query()?;
     let ((state, index), file, now_ms) = (current_state(&app).await?, request.body.clone(), app.cluster.now_ms());
     let work = move || {
-        let Reading { result, columns } = read(&state, organization, &file, mapping);
-        let (lines, mut summary) = match result {
+        let Reading { result, columns } = read(&state, organization, &file, &answers, now_ms)?;
+        let Contents { lines, mut summary, questions, .. } = match result {
             Ok(statement) => statement,
             Err(error) if columns.is_none() => return Err(Kind::RuleViolated.detail(error.to_string())),
             Err(error) => {
-                return Ok(PreviewJson { summary: None, refusal: Some(error.to_string()), lines: Vec::new(), columns });
+                return Ok(PreviewJson { refusal: Some(error.to_string()), columns, ..PreviewJson::default() });
             }
         };
         let batches = plan(&state, organization, &lines);
@@ -267,6 +273,7 @@ pub(crate) async fn preview(
         Ok(PreviewJson {
             summary: Some(summary),
             refusal: None,
+            questions,
             lines: preview_lines(&after, &lines, &imported),
             columns,
         })

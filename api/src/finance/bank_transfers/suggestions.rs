@@ -1,8 +1,13 @@
 //! Orders that an unmatched credit may be meant for. The evidence is too weak to move money, so staff decide.
 
+use std::cell::OnceCell;
+use std::cmp::Reverse;
+use std::collections::HashMap;
+
 use booking::finance::bank_transfers::credits::{Credit, CreditState};
 use booking::finance::bank_transfers::statements::Doubt;
-use booking::ids::OrderId;
+use booking::finance::money::Money;
+use booking::ids::{OrderId, OrganizationId};
 use booking::selling::orders::{BookingReference, Order};
 use booking::{State, limits};
 use serde::Serialize;
@@ -10,9 +15,9 @@ use utoipa::ToSchema;
 
 use super::invoice_numbers::InvoiceMatcher;
 
-/// How many records by hand with a credit's amount are compared with its payer, and how many are then suggested.
-const RECORDS_COMPARED_MAX: usize = 100;
-const RECORDS_SUGGESTED_MAX: usize = 3;
+/// How many orders with a credit's amount are compared with its payer, and how many are then suggested.
+const COMPARED_MAX: usize = 200;
+const SUGGESTED_MAX: usize = 3;
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = BankCreditSuggestion)]
@@ -52,44 +57,65 @@ fn may_be_paid_by(state: &State, order: &Order, credit: &Credit) -> bool {
         && (state.awaited_amount(order) > 0 || state.manual_records(order.id).any(|record| record.matches(credit)))
 }
 
-/// The orders that a credit names by an invoice or a reference, then those for which staff recorded its
-/// amount at about that time.
-pub(super) fn for_credit(state: &State, credit: &Credit) -> Vec<SuggestionJson> {
-    if credit.state != CreditState::Unmatched || matches!(credit.doubt(), Some(Doubt::Reversal | Doubt::Reversed)) {
-        return Vec::new();
+/// The orders that await a transfer or have an unpaid invoice, by what they have yet to pay.
+fn open_orders(state: &State, organization: OrganizationId) -> HashMap<Money, Vec<OrderId>> {
+    let ids = state.awaiting_transfers(organization, OrderId(0)).chain(state.unpaid_orders(organization, OrderId(0)));
+    let mut orders: HashMap<Money, Vec<OrderId>> = HashMap::new();
+    for order in ids.filter_map(|id| state.order(id)).filter(|order| order.transfer_code().is_some()) {
+        orders.entry(Money { amount: state.awaited_amount(order), ..order.total }).or_default().push(order.id);
     }
-    let (payer, booked_ms) = (credit.payer.clone().unwrap_or_default(), credit.booked_ms());
-    let suggest = |order: &Order, invoice| SuggestionJson {
-        order: order.id,
-        booking_reference: order.booking_reference(),
-        buyer: order.buyer.name.to_string(),
-        invoice,
-        recorded: state.manual_records(order.id).any(|record| record.matches(credit)),
-        nothing_due: state.awaited_amount(order) == 0 && state.manual_records(order.id).next().is_none(),
-    };
-    let invoices = InvoiceMatcher::new(state, credit.organization).named_invoices(&payer.text, credit.amount);
-    let mut suggestions: Vec<SuggestionJson> =
-        invoices.filter_map(|invoice| Some(suggest(state.order(invoice.order)?, Some(invoice.number())))).collect();
-    // A payment reference has paid its order by itself, unless there was a doubt.
-    for code in bank::references_in(&payer.text).into_iter().filter(|_| credit.doubt().is_some()) {
-        let order = state.order_by_transfer_code(credit.organization, code);
-        let order = order.filter(|order| suggestions.iter().all(|other| other.order != order.id));
-        suggestions.extend(order.map(|order| suggest(order, None)));
-    }
-    for reference in booking_references(&payer.text) {
-        for order in state.orders_by_reference(credit.organization, reference) {
-            if may_be_paid_by(state, order, credit) && suggestions.iter().all(|other| other.order != order.id) {
-                suggestions.push(suggest(order, None));
+    orders
+}
+
+/// For the credits of one organization in one state. It reads the open orders only once.
+#[derive(Default)]
+pub(super) struct Suggestions {
+    open_orders: OnceCell<HashMap<Money, Vec<OrderId>>>,
+}
+
+impl Suggestions {
+    /// The orders that a credit names by an invoice or a reference, then those that await its amount or for
+    /// which staff recorded it at about that time.
+    pub(super) fn for_credit(&self, state: &State, credit: &Credit) -> Vec<SuggestionJson> {
+        if credit.state != CreditState::Unmatched || matches!(credit.doubt(), Some(Doubt::Reversal | Doubt::Reversed)) {
+            return Vec::new();
+        }
+        let (payer, booked_ms) = (credit.payer.clone().unwrap_or_default(), credit.booked_ms());
+        let suggest = |order: &Order, invoice| SuggestionJson {
+            order: order.id,
+            booking_reference: order.booking_reference(),
+            buyer: order.buyer.name.to_string(),
+            invoice,
+            recorded: state.manual_records(order.id).any(|record| record.matches(credit)),
+            nothing_due: state.awaited_amount(order) == 0 && state.manual_records(order.id).next().is_none(),
+        };
+        let invoices = InvoiceMatcher::new(state, credit.organization).named_invoices(&payer.text, credit.amount);
+        let mut suggestions: Vec<SuggestionJson> =
+            invoices.filter_map(|invoice| Some(suggest(state.order(invoice.order)?, Some(invoice.number())))).collect();
+        // A payment reference has paid its order by itself, unless there was a doubt.
+        for code in bank::references_in(&payer.text).into_iter().filter(|_| credit.doubt().is_some()) {
+            let order = state.order_by_transfer_code(credit.organization, code);
+            let order = order.filter(|order| suggestions.iter().all(|other| other.order != order.id));
+            suggestions.extend(order.map(|order| suggest(order, None)));
+        }
+        for reference in booking_references(&payer.text) {
+            for order in state.orders_by_reference(credit.organization, reference) {
+                if may_be_paid_by(state, order, credit) && suggestions.iter().all(|other| other.order != order.id) {
+                    suggestions.push(suggest(order, None));
+                }
             }
         }
-    }
 
-    let period_ms = booked_ms.saturating_sub(limits::BOOKING_DELAY_MS)..booked_ms + limits::RECORDING_DELAY_MS;
-    let records = state.manual_credits(credit.organization, credit.amount, period_ms).take(RECORDS_COMPARED_MAX);
-    let mut orders: Vec<_> = records.filter_map(|record| state.order(*record.orders.last()?)).collect();
-    orders.retain(|order| suggestions.iter().all(|other| other.order != order.id));
-    orders.sort_by_cached_key(|order| (std::cmp::Reverse(shared_words(&order.buyer.name, &payer.name)), order.id));
-    orders.dedup_by_key(|order| order.id);
-    suggestions.extend(orders.into_iter().take(RECORDS_SUGGESTED_MAX).map(|order| suggest(order, None)));
-    suggestions
+        let period_ms = booked_ms.saturating_sub(limits::BOOKING_DELAY_MS)..booked_ms + limits::RECORDING_DELAY_MS;
+        let records = state.manual_credits(credit.organization, credit.amount, period_ms);
+        let recorded = records.filter_map(|record| record.orders.last()).take(COMPARED_MAX);
+        let open = self.open_orders.get_or_init(|| open_orders(state, credit.organization));
+        let awaiting = open.get(&credit.amount).into_iter().flatten().take(COMPARED_MAX);
+        let mut orders: Vec<_> = recorded.chain(awaiting).filter_map(|id| state.order(*id)).collect();
+        orders.retain(|order| suggestions.iter().all(|other| other.order != order.id));
+        orders.sort_by_cached_key(|order| (Reverse(shared_words(&order.buyer.name, &payer.name)), order.id));
+        orders.dedup_by_key(|order| order.id);
+        suggestions.extend(orders.into_iter().take(SUGGESTED_MAX).map(|order| suggest(order, None)));
+        suggestions
+    }
 }

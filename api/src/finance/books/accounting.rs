@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::http::problem::Problem;
+use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
@@ -79,6 +79,14 @@ impl AccountingJson {
         let DatevJson { chart, adviser, client, first_month, account_length, accounts, .. } = self.datev;
         if !accounts.keys().all(|name| datev::ACCOUNTS.iter().any(|(known, ..)| known == name)) {
             return Err(Problem::malformed("body", "/datev/accounts", "expected only names from `standard_accounts`"));
+        }
+        // Only a customer's account has one digit more than the others.
+        let digits_max = |name: &str| u32::from(account_length) + u32::from(name == "receivables");
+        if let Some((name, _)) =
+            accounts.iter().find(|(name, number)| number.checked_ilog10() >= Some(digits_max(name)))
+        {
+            let detail = format!("the account {name} can have at most {} digits", digits_max(name));
+            return Err(Kind::RuleViolated.detail(detail).with("pointer", format!("/datev/accounts/{name}")));
         }
         let chart = if matches!(chart, ChartJson::Skr03) { Chart::Skr03 } else { Chart::Skr04 };
         let accounts = accounts.into_iter().map(|(name, number)| (name.into(), number)).collect();

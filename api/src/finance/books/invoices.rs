@@ -3,21 +3,21 @@
 use std::sync::Arc;
 
 use axum::extract::State as AxumState;
-use booking::Added;
 use booking::command::{IssueInvoice, SetInvoicing};
-use booking::finance::books::invoices::{self, Invoice, InvoiceId, InvoiceSettings, Party, TaxRounding};
+use booking::finance::books::invoices::{self, Invoice, InvoiceId, InvoiceSettings, InvoiceState, Party, TaxRounding};
 use booking::finance::money::Currency;
 use booking::ids::{OrderId, OrganizationId};
+use booking::{Added, State};
 use documents::labels;
 use documents::spreadsheet::Locale;
-use search::names::tidy;
+use search::names::{NameQuery, tidy};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::authorize_list;
 use super::tills::TaxJson;
 use crate::app::App;
-use crate::http::pagination::{NoFilter, Page, page};
+use crate::http::pagination::{Page, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -154,6 +154,29 @@ struct LineJson<'a> {
     rate: u32,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = InvoiceState)]
+enum StateJson {
+    Open,
+    Overdue,
+    /// Nothing is owed, perhaps because a rest was written off.
+    Paid,
+    /// Credit notes have taken back all of it.
+    Cancelled,
+}
+
+impl From<InvoiceState> for StateJson {
+    fn from(state: InvoiceState) -> Self {
+        match state {
+            InvoiceState::Open => Self::Open,
+            InvoiceState::Overdue => Self::Overdue,
+            InvoiceState::Paid => Self::Paid,
+            InvoiceState::Cancelled => Self::Cancelled,
+        }
+    }
+}
+
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Invoice)]
 pub(crate) struct InvoiceJson<'a> {
@@ -170,6 +193,11 @@ pub(crate) struct InvoiceJson<'a> {
     issued_at: Time,
     #[serde(skip_serializing_if = "Option::is_none")]
     due_at: Option<Time>,
+    /// Where it stands today. This and `unpaid` are missing in a credit note and in a preview.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    state: Option<StateJson>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    unpaid: Option<i64>,
     seller: PartyJson,
     buyer: PartyJson,
     #[schema(value_type = String)]
@@ -204,6 +232,9 @@ pub(crate) struct PreviewJson<'a> {
     /// What must be added before it can be issued: `seller.address`, `seller.country`, `seller.tax_id`,
     /// `buyer.address` or `exemption_reason`.
     missing: Vec<&'static str>,
+    /// What has letters that cannot be printed, so that it cannot be issued either: `seller.name`, `seller.address`,
+    /// `buyer.name` or `buyer.address`.
+    unprintable: Vec<&'static str>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -212,7 +243,13 @@ pub(crate) struct InvoicesJson<'a> {
     items: Vec<InvoiceJson<'a>>,
 }
 
-pub(crate) fn invoice_json(invoice: &Invoice) -> InvoiceJson<'_> {
+/// An invoice that has been issued.
+pub(crate) fn invoice_json<'a>(state: &State, invoice: &'a Invoice, now_ms: u64) -> InvoiceJson<'a> {
+    let (state, unpaid) = state.invoice_state(invoice, now_ms).unzip();
+    InvoiceJson { state: state.map(Into::into), unpaid, ..document_json(invoice) }
+}
+
+fn document_json(invoice: &Invoice) -> InvoiceJson<'_> {
     let locale = Locale::for_language(invoice.language.as_deref());
     let lines = invoice.lines.iter().map(|line| LineJson {
         text: labels::line_description(locale, line),
@@ -233,6 +270,8 @@ pub(crate) fn invoice_json(invoice: &Invoice) -> InvoiceJson<'_> {
         order: invoice.order,
         issued_at: Time(invoice.issued_at_ms),
         due_at: invoice.due_at_ms().map(Time),
+        state: None,
+        unpaid: None,
         seller: PartyJson::new(&invoice.settings.seller, details.map(|details| &*details.seller_country)),
         buyer: PartyJson::new(&invoice.buyer, details.map(|details| &*details.buyer_country)),
         currency: invoice.currency,
@@ -268,7 +307,8 @@ pub(crate) async fn set(AxumState(app): AxumState<App>, request: WriteRequest) -
 
 #[utoipa::path(post, path = "/api/v1/orders/{order}/invoices", tag = "Desk and books", summary = "Issue an invoice",
     description = "An earlier invoice for the order is cancelled by a credit note. Later refunds add credit notes. \
-        An invoice that would not be valid is refused with the reason `invoice-incomplete`, and `missing` as in the preview.",
+        An invoice that would not be valid is refused with the reason `invoice-incomplete`, and `missing` as in the preview. \
+        One with anything `unprintable` gets the reason `invoice-unprintable`.",
     request_body = InvoiceBody, responses((status = 201, description = "The invoice", body = InvoiceJson)))]
 pub(crate) async fn issue(
     AxumState(app): AxumState<App>,
@@ -277,8 +317,14 @@ pub(crate) async fn issue(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     let issue = request.json::<InvoiceBody>()?.into_command(organization, order);
-    let written = app.commit(&request, organization, issue).await?;
-    written.created(&invoice_json(&written.reply))
+    let draft = invoices::draft(&*app.read(Consistency::Linearizable).await?, &issue, app.now_ms());
+    let unprintable = draft.map(|draft| documents::invoice::unprintable_fields(&app.selling.fonts, &draft.invoice));
+    if let Some(fields) = unprintable.ok().filter(|fields| !fields.is_empty()) {
+        let detail = format!("{} cannot be printed: write it in Latin letters", fields.join(" and "));
+        return Err(Kind::RuleViolated.detail(detail).with_reason("invoice-unprintable").with("unprintable", fields));
+    }
+    let written = app.write(&request, organization, issue).await?;
+    written.created(&invoice_json(&app.cluster.state(), &written.reply, app.now_ms()))
 }
 
 #[utoipa::path(post, path = "/api/v1/orders/{order}/invoices/preview", tag = "Desk and books", summary = "Preview an invoice",
@@ -294,7 +340,8 @@ pub(crate) async fn preview(
     let issue = request.json::<InvoiceBody>()?.into_command(organization, order);
     let state = app.read(Consistency::Linearizable).await?;
     let draft = invoices::draft(&state, &issue, app.now_ms()).map_err(|why| Problem::rejected(&why, None))?;
-    let preview = PreviewJson { invoice: invoice_json(&draft.invoice), missing: draft.missing.fields() };
+    let unprintable = documents::invoice::unprintable_fields(&app.selling.fonts, &draft.invoice);
+    let preview = PreviewJson { invoice: document_json(&draft.invoice), missing: draft.missing.fields(), unprintable };
     state.ok(&preview)
 }
 
@@ -308,23 +355,48 @@ pub(crate) async fn of_order(
     let organization = request.caller.authorized()?.organization;
     let state = app.read(request.consistency(Consistency::Linearizable)?).await?;
     state.order(id).filter(|order| order.organization == organization).ok_or_else(|| Kind::NotFound.problem())?;
-    let items = state.invoices_of(id).map(|invoice| invoice_json(invoice)).collect();
+    let items = state.invoices_of(id).map(|invoice| invoice_json(&state, invoice, app.now_ms())).collect();
     state.ok(&InvoicesJson { items })
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    q: Option<String>,
+    state: Option<StateJson>,
+}
+
+fn searched_text(invoice: &Invoice) -> String {
+    let purchase_order = invoice.details.as_ref().map_or("", |details| &details.purchase_order);
+    format!("{} {} {} {purchase_order}", invoice.number(), invoice.buyer.name, invoice.buyer.address)
+}
+
 #[utoipa::path(get, path = "/api/v1/invoices", tag = "Desk and books", summary = "List invoices, newest first",
+    params(("q" = Option<String>, Query, description = "A booking reference, or words from the number, the buyer's name \
+            and address, or their order number"),
+        ("state" = Option<StateJson>, Query, description = "`open` includes those that are `overdue`")),
     responses((status = 200, description = "A page of invoices and credit notes", body = Page<InvoiceJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let (organization, query, NoFilter {}) = authorize_list(&app, &request).await?;
+    let (organization, query, ListFilter { q, state: wanted }) = authorize_list(&app, &request).await?;
     let (limit, end) = (query.limit()?, query.after()?.unwrap_or(u32::MAX));
-    let state = app.cluster.state();
-    let page = page(
-        state.invoices_before(organization, end),
-        limit,
-        |invoice| invoice.id.sequence,
-        |invoice| invoice_json(invoice),
-    );
-    Ok(ApiResponse::ok(&page)?.at_index(state.index()))
+    let (index, now_ms) = (app.cluster.applied(), app.now_ms());
+    let state = Box::new(State::clone(&app.cluster.state()));
+    let search = move || {
+        let text = q.unwrap_or_default();
+        let words = NameQuery::new(&text);
+        let named = text.trim().parse().into_iter().flat_map(|one| state.orders_by_reference(organization, one));
+        let orders: Vec<OrderId> = named.map(|order| order.id).collect();
+        let has_state = |invoice: &Invoice| {
+            let own = state.invoice_state(invoice, now_ms).map(|(own, _)| StateJson::from(own));
+            own == wanted || (own, wanted) == (Some(StateJson::Overdue), Some(StateJson::Open))
+        };
+        let found = state.invoices_before(organization, end).filter(|invoice| {
+            (wanted.is_none() || has_state(invoice))
+                && (text.trim().is_empty() || orders.contains(&invoice.order) || words.matches(&searched_text(invoice)))
+        });
+        let json = page(found, limit, |invoice| invoice.id.sequence, |invoice| invoice_json(&state, invoice, now_ms));
+        ApiResponse::ok(&json)
+    };
+    Ok(app.finance.report_pool.run(search).await??.at_index(index))
 }
 
 #[utoipa::path(get, path = "/api/v1/invoices/{invoice}", tag = "Desk and books", summary = "Get an invoice",
@@ -346,7 +418,7 @@ pub(crate) async fn read(
         return Ok(ApiResponse::bytes(XML, xml.into()));
     }
     if !request.prefers(PDF) {
-        return ApiResponse::ok(&invoice_json(&invoice));
+        return ApiResponse::ok(&invoice_json(&app.cluster.state(), &invoice, app.now_ms()));
     }
     let fonts = Arc::clone(&app.selling.fonts);
     let file = app.selling.print_pool.run(move || documents::invoice::render(&fonts, &invoice)).await?;

@@ -25,6 +25,8 @@ pub(super) enum MonthCheckKind {
     Order,
     /// There is no example data.
     Example,
+    /// `count` orders were bought in Stripe's test mode. Only if there are any.
+    TestSales,
     /// `count` tills are still open.
     Tills,
     /// `count` bank credits await a decision.
@@ -37,6 +39,9 @@ pub(super) enum MonthCheckKind {
     Journal,
     /// The bank statements end `count` days before the month does. Only for organizations that use a bank account.
     Statements,
+    /// There are `count` gaps between the bank statements: see `statement_gaps`. Closing needs a `gap_reason`. Only if
+    /// there are any.
+    StatementGaps,
     /// `count` transfers that staff recorded are on no bank statement: see `unconfirmed_transfers`.
     RecordedTransfers,
     /// In `count` currencies, the transfers received differ from the statements: see `bank.difference`.
@@ -73,12 +78,14 @@ impl MonthCheckKind {
             Self::Over => "wait until the month is over",
             Self::Order => "close the earlier months first",
             Self::Example => "remove the example data",
+            Self::TestSales => "leave Stripe's test mode, which voids what was bought in it",
             Self::Tills => "close the tills that are still open",
             Self::Credits => "decide what the unmatched bank credits are for",
             Self::Payouts => "import the bank statement with the provider's payouts",
             Self::Invoices => "ask your operator why invoice numbers are missing",
             Self::Journal => "ask your operator why the journal does not balance",
             Self::Statements => "import a bank statement that reaches the month's last day",
+            Self::StatementGaps => "import the missing bank statements, or give a `gap_reason`",
             Self::RecordedTransfers => {
                 "import the statement with the transfers that were recorded by hand, or reverse them"
             }
@@ -121,7 +128,9 @@ pub(super) fn checks(
         check(Kind::Invoices, numbers.saturating_sub(found.invoices).into(), Failed),
         check(Kind::Journal, found.unbalanced.into(), Failed),
     ];
-    own.into_iter().chain(comparisons(report).into_iter().map(|(kind, count)| check(kind, count, Warning))).collect()
+    let test_sales = found.test_sales.map(|count| check(Kind::TestSales, count.into(), Failed));
+    let compared = comparisons(report).into_iter().map(|(kind, count)| check(kind, count, Warning));
+    own.into_iter().chain(test_sales).chain(compared).collect()
 }
 
 /// The comparisons with the bank and the provider that were made, each with its count.
@@ -135,6 +144,7 @@ fn comparisons(report: &MonthReport) -> Vec<(MonthCheckKind, u64)> {
         let covered_ms = report.checks.statement_until_ms.map_or(0, |day_ms| day_ms + DAY_MS).max(start_ms);
         let differences: Vec<i64> = report.sections.values().filter_map(MonthFigures::bank_difference).collect();
         counts.push((Kind::Statements, end_ms.saturating_sub(covered_ms).div_ceil(DAY_MS)));
+        counts.extend(report.checks.statement_gaps.as_ref().map(|gaps| (Kind::StatementGaps, gaps.len() as u64)));
         counts.push((Kind::RecordedTransfers, found.unconfirmed_count.into()));
         counts.push((Kind::Bank, differing(&differences)));
     }
@@ -171,6 +181,13 @@ struct MonthTransfer {
     order: String,
     booking_reference: Option<String>,
     amount: MoneyJson,
+}
+
+/// Days for which a bank statement may be missing, by their start in UTC.
+#[derive(Debug, Serialize, ToSchema)]
+struct MonthStatementGap {
+    first_day: Time,
+    last_day: Time,
 }
 
 /// `opening` + `added` − `released` = `closing`.
@@ -215,8 +232,10 @@ struct MonthProvider {
 struct MonthSection {
     #[schema(value_type = String)]
     currency: Currency,
-    /// Money received minus money paid back or charged back, with tax and without donations.
+    /// Sales and exchanges minus refunds and write-offs, with tax, as in a report.
     takings: i64,
+    /// Money received minus money paid back or charged back, with tax and without donations.
+    net_receipts: i64,
     /// Without tax: tickets and extras for the performances that have begun, fees and memberships.
     earned: i64,
     tax: i64,
@@ -253,13 +272,13 @@ struct MonthSection {
     /// How many cash payments were made without a till.
     cash_without_till: u32,
     provider: MonthProvider,
-    /// This and the next two are missing in months that version 0.3 closed. Their `takings` include chargebacks.
+    /// This and the next two are missing in months that version 0.3 closed. Their `net_receipts` include chargebacks.
     #[serde(skip_serializing_if = "Option::is_none")]
     bank: Option<MonthBank>,
     /// Taxes other than VAT.
     #[serde(skip_serializing_if = "Option::is_none")]
     levies: Option<i64>,
-    /// The price of tickets that were imported from another system. It is in no other figure.
+    /// The price of tickets that were imported from another system. It counts only in `takings`.
     #[serde(skip_serializing_if = "Option::is_none")]
     imported: Option<i64>,
 }
@@ -276,6 +295,7 @@ impl MonthSection {
         Self {
             currency,
             takings: figures.takings(),
+            net_receipts: figures.net_receipts(),
             earned: figures.earned(),
             tax: figures.tax(),
             methods: figures.flows.iter().map(Into::into).collect(),
@@ -339,6 +359,11 @@ pub(crate) struct MonthJson {
     last_invoice: Option<String>,
     /// The start in UTC of the last day that the imported bank statements reach.
     statement_until: Option<Time>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    statement_gaps: Vec<MonthStatementGap>,
+    /// Why the month was closed in spite of them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    gap_reason: Option<String>,
     /// How far Stripe has been read. It is missing if it never has been.
     #[serde(skip_serializing_if = "Option::is_none")]
     provider_until: Option<Time>,
@@ -362,7 +387,12 @@ impl MonthJson {
             booking_reference: state.booking_reference(order).map(|reference| reference.to_string()),
             amount: amount.into(),
         });
+        let gaps = found.statement_gaps.iter().flatten();
+        let gaps =
+            gaps.map(|gap| MonthStatementGap { first_day: Time(gap.first_day_ms), last_day: Time(gap.last_day_ms) });
         Self {
+            statement_gaps: gaps.collect(),
+            gap_reason: found.gap_reason.as_deref().map(Into::into),
             month: period.month.to_string(),
             time_zone: period.zone.to_string(),
             starts_at: Time(period.starts_at_ms),

@@ -21,7 +21,7 @@ use utoipa::ToSchema;
 
 use super::accounting::settings_of;
 use super::authorize_read;
-use super::month_json::{self, MonthCheckStatus, MonthJson};
+use super::month_json::{self, MonthCheckKind, MonthCheckStatus, MonthJson};
 use super::period::ledger_at;
 use crate::app::App;
 use crate::finance::spreadsheet::locale_in_query;
@@ -39,6 +39,9 @@ pub(crate) struct CloseBody {
     accept_warnings: bool,
     /// The month's `entries` as you saw them. The closing is refused if there are more by now.
     entries: Option<u64>,
+    /// Why bank statements are missing. It is needed if the month has `statement_gaps`, and is kept with it.
+    #[schema(max_length = 500)]
+    gap_reason: String,
 }
 
 #[derive(Debug, Default, Deserialize)]
@@ -111,16 +114,21 @@ pub(crate) async fn close(
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let CloseBody { accept_warnings, entries } = request.json()?;
+    let CloseBody { accept_warnings, entries, gap_reason } = request.json()?;
     app.read(Consistency::Linearizable).await?;
     let calculated = calculate(&app, organization, month).await?;
     if calculated.0.closed_month(organization, month).is_some() {
         return respond(&app, organization, month).await;
     }
     let checks = month_json::checks(&calculated.0, organization, &calculated.2, app.now_ms());
-    let report = calculated.2;
+    let mut report = calculated.2;
+    let has_gaps = report.checks.statement_gaps.is_some();
+    *report.checks.gap_reason = Some(gap_reason.trim()).filter(|text| has_gaps && !text.is_empty()).map(Into::into);
+    let is_accepted =
+        |kind| if kind == MonthCheckKind::StatementGaps { report.checks.gap_reason.is_some() } else { accept_warnings };
     let obstacles = checks.iter().filter(|check| {
-        check.status == MonthCheckStatus::Failed || (check.status == MonthCheckStatus::Warning && !accept_warnings)
+        check.status == MonthCheckStatus::Failed
+            || (check.status == MonthCheckStatus::Warning && !is_accepted(check.kind))
     });
     let advice: Vec<&str> = obstacles.map(|check| check.kind.advice()).collect();
     if !advice.is_empty() {

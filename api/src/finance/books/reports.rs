@@ -101,15 +101,23 @@ pub(super) struct FiguresJson {
     pub(super) exchanged_out: i64,
     /// The new tickets and the fees of exchanges, minus their old tickets.
     pub(super) exchanged: i64,
-    /// `sold` + `exchanged` − `refunded`. All three count in `online`, `fees`, `discounts`, `tax` and `net` too.
+    /// The rests of invoices that were given up.
+    pub(super) written_off: i64,
+    /// `sold` + `exchanged` − `refunded` − `written_off`. All four count in `online`, `fees`, `tax` and `net` too.
     pub(super) takings: i64,
     pub(super) online: i64,
+    /// The part of `takings` that was imported from another system, which has reported its VAT.
+    pub(super) imported: i64,
     pub(super) fees: i64,
     pub(super) discounts: i64,
+    /// VAT.
     pub(super) tax: i64,
+    /// Taxes other than VAT.
+    pub(super) levies: i64,
+    /// `takings` − `imported` + `taxed_gift_vouchers` − `tax` − `levies`.
     pub(super) net: i64,
-    /// Gift vouchers that are taxed when sold: those sold minus those spent. Only with `by=tax`, where `tax` and `net`
-    /// include them.
+    /// Gift vouchers that are taxed when sold: those sold minus those spent. `tax` and `net` include them. They belong
+    /// to no showtime, so a report of some showtimes has none.
     pub(super) taxed_gift_vouchers: i64,
     /// The extras in `takings`; absent if 0.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -117,52 +125,36 @@ pub(super) struct FiguresJson {
     /// The memberships in `takings`; absent if 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) memberships: Option<i64>,
-    /// Less those refunded; absent if 0. They are in no other figure.
+    /// Less those refunded or charged back; absent if 0. They are in no other figure.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) donations: Option<i64>,
 }
 
 impl From<Figures> for FiguresJson {
     fn from(figures: Figures) -> Self {
-        let Figures {
-            tickets,
-            free,
-            returned,
-            sold,
-            refunded,
-            exchanged_in,
-            exchanged_out,
-            exchanged,
-            online,
-            fees,
-            discounts,
-            tax,
-            gifts: taxed_gift_vouchers,
-            extras,
-            memberships,
-            donations,
-        } = figures;
-        let takings = figures.takings();
-        let net = takings + taxed_gift_vouchers - tax;
+        let unless_zero = |amount| (amount != 0).then_some(amount);
         Self {
-            tickets,
-            free,
-            returned,
-            sold,
-            refunded,
-            exchanged_in,
-            exchanged_out,
-            exchanged,
-            takings,
-            online,
-            fees,
-            discounts,
-            tax,
-            net,
-            taxed_gift_vouchers,
-            extras: (extras != 0).then_some(extras),
-            memberships: (memberships != 0).then_some(memberships),
-            donations: (donations != 0).then_some(donations),
+            tickets: figures.tickets,
+            free: figures.free,
+            returned: figures.returned,
+            sold: figures.sold,
+            refunded: figures.refunded,
+            exchanged_in: figures.exchanged_in,
+            exchanged_out: figures.exchanged_out,
+            exchanged: figures.exchanged,
+            written_off: figures.written_off,
+            takings: figures.takings(),
+            online: figures.online,
+            imported: figures.imported,
+            fees: figures.fees,
+            discounts: figures.discounts,
+            tax: figures.tax,
+            levies: figures.levies,
+            net: figures.net(),
+            taxed_gift_vouchers: figures.gifts,
+            extras: unless_zero(figures.extras),
+            memberships: unless_zero(figures.memberships),
+            donations: unless_zero(figures.donations),
         }
     }
 }
@@ -200,8 +192,9 @@ struct OwedJson {
     unpaid_invoices: i64,
 }
 
-/// Money received and paid out. Received − paid out = takings + `rounding` + `refunds_due` + `gift_vouchers` −
-/// `unpaid_invoices`. The last three are changes during the period; `owed` has their balances at the end of the period.
+/// Money received and paid out. Received − paid out + `chargebacks` = takings − imported + donations − `losses` +
+/// `rounding` + `refunds_due` + `gift_vouchers` − `unpaid_invoices`. The last three are changes during the period; `owed`
+/// has their balances at the end of the period.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = MoneyReport)]
 struct PaymentsJson {
@@ -215,8 +208,10 @@ struct PaymentsJson {
     floats: i64,
     /// What card terminals took more than their tills recorded.
     card_differences: i64,
-    /// Payments lost in disputes, as a negative amount. Once they are set off or repaid, they count as paid out.
+    /// Payments that banks took back in disputes. Negative.
     chargebacks: i64,
+    /// The part of the chargebacks that was no donation, less what was set off against them or repaid.
+    losses: i64,
     /// Negative.
     provider_fees: i64,
     /// Sent by the payment provider to the bank account. Negative.
@@ -242,6 +237,7 @@ impl From<Payments> for PaymentsJson {
             floats,
             card_differences,
             chargebacks,
+            losses: payments.losses,
             provider_fees,
             provider_payouts,
             refunds_due,
@@ -287,7 +283,7 @@ fn sorted_rows(
     zone: &str,
 ) -> Vec<RowJson> {
     let row = |(row_key, figures): (RowKey, Figures)| {
-        let (key, name) = labels::row_names(state, &row_key, locale, zone);
+        let (key, name) = labels::row_names(state, by, &row_key, locale, zone);
         let showtime = if let RowKey::Showtime(id) = row_key { state.showtime(id) } else { None };
         let occupancy = showtime.and_then(|showtime| {
             let (places, attendance) = (state.inventory(showtime.id)?.total().total(), state.attendance(showtime.id));
@@ -349,12 +345,11 @@ impl ReportQuery {
             })
         };
         let is_filtered = is_played || self.event.is_some() || self.showtime.is_some();
-        let group_by = if matches!(by, ByJson::Method) { GroupBy::Tender } else { by.into() };
         let report_query = ReportSpec {
             organization,
             index,
             time_ms: if is_played { 0..u64::MAX } else { period.time_ms.clone() },
-            group_by,
+            group_by: by.into(),
             showtimes: is_filtered.then_some(&is_included),
             start_of_day: &|at_ms| period.day_start_ms(at_ms),
         };

@@ -56,11 +56,14 @@ impl Line<'_> {
             exchanged_in,
             exchanged_out,
             exchanged,
+            written_off,
             takings,
             online,
+            imported,
             fees,
             discounts,
             tax,
+            levies,
             net,
             taxed_gift_vouchers,
             extras,
@@ -106,6 +109,9 @@ impl Line<'_> {
             (texts.extras, has_lines, money(extras.unwrap_or(0))),
             (texts.donations, has_lines, money(donations.unwrap_or(0))),
             (texts.memberships, memberships.is_some(), money(memberships.unwrap_or(0))),
+            (texts.written_off, written_off != 0, money(written_off)),
+            (month.levies, levies != 0, money(levies)),
+            (month.imported, imported != 0, money(imported)),
         ];
         columns.into_iter().map(|(heading, is_shown, cell)| Column { heading, is_shown, cell }).collect()
     }

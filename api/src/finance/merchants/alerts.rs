@@ -64,6 +64,9 @@ pub(crate) struct AlertsJson {
     account_problem: Option<AccountProblemJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
     refunds_awaiting_balance: Option<WaitingRefundsJson>,
+    /// Stripe's names of the payment methods that it refuses, such as `paypal`. The others are still offered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    refused_methods: Option<Vec<Box<str>>>,
 }
 
 fn waiting_refunds(state: &State, organization: OrganizationId) -> Option<WaitingRefundsJson> {
@@ -103,6 +106,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
             .account_problem
             .as_ref()
             .map(|problem| AccountProblemJson { since: Time(problem.since_ms), reason: problem.reason.clone() }),
+        refused_methods: merchant.refused_methods.0.clone(),
         refunds_awaiting_balance: waiting_refunds(&state, organization),
     };
     Ok(state.ok(&json)?.with_body_etag())

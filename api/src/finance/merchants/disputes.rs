@@ -27,7 +27,8 @@ pub(crate) struct DisputeJson {
     /// `needs_response`, `under_review`, `won`, `lost`, or `closed` (without a chargeback).
     state: &'static str,
     amount: MoneyJson,
-    /// Stripe's code for the reason, such as `fraudulent`.
+    /// Stripe's code for the reason, such as `fraudulent`. With `dashboard_refund` it is no dispute, but a refund that
+    /// staff made in Stripe's Dashboard: `lost`, or `won` if it has failed.
     reason: String,
     opened_at: Time,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -67,7 +68,7 @@ struct DisputedJson {
 /// Whether the buyer has kept something for a payment that was taken back: tickets or extras that can still be used, a
 /// membership, a gift voucher, or a second repayment.
 fn has_chargeback_to_do(state: &State, id: OrderId) -> bool {
-    let Some(order) = state.paid_order(id).filter(|order| state.open_chargeback(order.id) > 0) else { return false };
+    let Some(order) = state.paid_order(id).filter(|order| state.owed_chargeback(order) > 0) else { return false };
     let valid = order.tickets.iter().filter(|ticket| ticket.is_valid());
     let mut showtimes = valid.filter_map(|ticket| state.showtime_of(order, ticket).ok());
     let has_tickets = showtimes.any(|showtime| showtime.details.starts_at_ms > state.now_ms());
@@ -78,7 +79,9 @@ fn has_chargeback_to_do(state: &State, id: OrderId) -> bool {
     let bought = order.gift_purchase().map(|purchase| state.current_gift(purchase.gift.id));
     let (has_voucher, balance) =
         (bought.is_some_and(|gift| state.gift(gift).is_some_and(|gift| gift.balance > 0)), state.balance(order));
-    !balance.is_written_off && (has_tickets || has_lines || has_voucher || balance.repaid_twice() > 0)
+    // Until it is refunded here too, the books have it as a loss, and its VAT has not been taken back.
+    let was_refunded = state.disputes_of_order(order).any(Dispute::is_dashboard_refund);
+    !balance.is_written_off && (has_tickets || has_lines || has_voucher || was_refunded || balance.repaid_twice() > 0)
 }
 
 fn repaid_twice(state: &State, id: OrderId) -> Option<MoneyJson> {
@@ -96,7 +99,7 @@ struct ListFilter {
 #[utoipa::path(get, path = "/api/v1/disputes", tag = "Holds and orders", summary = "List orders with disputes",
     params(SortParam,
         ("state" = Option<String>, Query, description = "`open`: with an undecided dispute. `to_do`: also those with a \
-            chargeback that is not written off, and with `repaid_twice`, valid tickets or extras for a later showtime, a \
+            chargeback that is not written off, and with a `dashboard_refund`, `repaid_twice`, valid tickets or extras for a later showtime, a \
             membership, or a gift voucher that can be spent")),
     responses((status = 200, description = "A page of orders", body = Page<DisputedJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
@@ -137,9 +140,10 @@ async fn set_written_off(
     respond_with_order(app, request, &result, OrderViewer::Staff, |order| ApiResponse::ok(order)).await
 }
 
-#[utoipa::path(put, path = "/api/v1/orders/{order}/write-off", tag = "Holds and orders", summary = "Write off a chargeback",
-    description = "Takes it off the list `to_do`, and no more credit is taken back for it. The books already count it \
-        as a loss, and later refunds are still set off against it.",
+#[utoipa::path(put, path = "/api/v1/orders/{order}/write-off", tag = "Holds and orders", summary = "Write off what the buyer owes",
+    description = "The rest of an invoice lowers the takings and their VAT; a refund or a later transfer reverses that. \
+        A chargeback leaves the list `to_do`, and no more credit is taken back for it. The books already count it as a \
+        loss, and later refunds are still set off against it.",
     responses((status = 200, description = "The order", body = OrderJson)))]
 pub(crate) async fn write_off(
     AxumState(app): AxumState<App>,

@@ -3,7 +3,7 @@
 use axum::extract::State as AxumState;
 use booking::command::{ChangeMerchant, MerchantChange};
 use booking::finance::merchants::{Account, Mode};
-use booking::ids::OrganizationId;
+use booking::ids::{OrderId, OrganizationId};
 use booking::{Command, Request};
 use raft::CommandResult;
 use serde::{Deserialize, Serialize};
@@ -79,6 +79,8 @@ pub(crate) struct SettingsJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     fallback: Option<String>,
     accounts: Vec<AccountJson>,
+    /// In test mode, how many paid orders leaving it would void.
+    test_sales: usize,
     webhook_url: String,
     webhook_events: Vec<&'static str>,
     webhook_api_version: &'static str,
@@ -106,10 +108,11 @@ pub(crate) struct ModeBody {
 }
 
 fn view(app: &App, organization: OrganizationId) -> Result<ApiResponse, Problem> {
-    let (merchant, index) = {
-        let state = app.cluster.state();
-        (state.merchant(organization).cloned().unwrap_or_default(), state.index())
-    };
+    let state = app.cluster.state();
+    let merchant = state.merchant(organization).cloned().unwrap_or_default();
+    let orders = state.orders_in_memory_of(organization, OrderId::ALL);
+    let orders = orders.take_while(|_| merchant.selling_mode == Some(Mode::Test));
+    let test_sales = orders.filter(|order| order.place_state().is_some() && state.is_test_sale(order)).count();
     let account = |account: &Account| AccountJson {
         account: account.reference.to_string(),
         mode: account.mode.into(),
@@ -124,11 +127,12 @@ fn view(app: &App, organization: OrganizationId) -> Result<ApiResponse, Problem>
         mode: merchant.selling_mode.map(ModeJson::from),
         fallback: app.config.payments.as_ref().map(|payments| payments.method.to_string()),
         accounts: merchant.accounts.iter().map(account).collect(),
+        test_sales,
         webhook_url: format!("{base}/api/v1/payments/webhook/{organization}"),
         webhook_events: stripe.map(|stripe| stripe.events().to_vec()).unwrap_or_default(),
         webhook_api_version: stripe.map_or("", |stripe| stripe.api_version()),
     };
-    Ok(ApiResponse::ok(&json)?.at_index(index))
+    Ok(ApiResponse::ok(&json)?.at_index(state.index()))
 }
 
 async fn respond_to_change(
@@ -235,7 +239,8 @@ pub(crate) async fn save_keys(AxumState(app): AxumState<App>, request: WriteRequ
 }
 
 #[utoipa::path(put, path = "/api/v1/stripe/mode", tag = "Organization", summary = "Switch between test and live",
-    description = "Applies to new orders. Earlier orders are captured and refunded where they were paid. \
+    description = "Applies to new orders. Earlier orders are captured and refunded where they were paid, but \
+        leaving test mode voids what was bought in it and takes it out of the books. \
         Going live fails with 409 unless the account passes the check of `POST /api/v1/stripe/check`.",
     request_body = ModeBody, responses((status = 200, description = "The settings", body = SettingsJson)))]
 pub(crate) async fn set_mode(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {

@@ -28,7 +28,7 @@ pub(crate) struct TestPaymentBody {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = TestPaymentStep)]
 struct StepJson {
-    /// `page`, `release`, `decline` or `refund`.
+    /// `page`, `release`, `decline`, `refund` or `methods`.
     step: &'static str,
     /// Why the step failed; absent if it succeeded.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -36,16 +36,22 @@ pub(super) struct BalanceJson {
     /// Refunds that have not reached the buyer yet. It also has a chargeback that the buyer repaid before it was won on
     /// appeal: reverse that payment to give it back.
     owed_to_buyer: MoneyJson,
-    /// The unpaid invoice, and chargebacks that have been neither repaid nor set off against a refund.
+    /// The unpaid invoice, and chargebacks that have been neither repaid nor set off against a refund. A donation is
+    /// never owed.
     owed_by_buyer: MoneyJson,
     /// The part of those chargebacks that had already gone back in another way, and could not be taken back.
     repaid_twice: MoneyJson,
+    /// Whether staff have given up those chargebacks.
     written_off: bool,
+    /// The rest of the invoice that staff have given up.
+    unpaid_written_off: MoneyJson,
+    /// The donations in `charged_back`. They no longer count as given.
+    lost_donations: MoneyJson,
 }
 
 impl BalanceJson {
     pub(super) fn new(state: &State, order: &Order) -> Option<Self> {
-        let balance = (order.received() != 0).then(|| state.balance(order))?;
+        let balance = (order.received() != 0 && order.voided_test.is_none()).then(|| state.balance(order))?;
         let money = |amount| MoneyJson::new(amount, order.total.currency);
         let paid = balance.paid.iter().map(|(&method, &sum)| PaidJson { method: method.into(), amount: money(sum) });
         Some(Self {
@@ -59,6 +65,8 @@ impl BalanceJson {
             owed_by_buyer: money(balance.owed_by_buyer()),
             repaid_twice: money(balance.repaid_twice()),
             written_off: balance.is_written_off,
+            unpaid_written_off: money(balance.unpaid_written_off),
+            lost_donations: money(balance.lost_donations),
         })
     }
 }

@@ -61,7 +61,7 @@ impl Shop {
     }
 
     pub(crate) async fn import(&self, file: impl Into<Body>) -> Value {
-        upload(&self.node, &self.node.key, "/bank-statements", file).await.expect(200)
+        upload(&self.node, &self.node.key, "/bank-statements?outgoing=none", file).await.expect(200)
     }
 
     pub(crate) async fn preview(&self, file: impl Into<Body>) -> Value {
@@ -124,7 +124,7 @@ impl Shop {
     }
 }
 
-fn party(name: &str) -> Value {
+pub(crate) fn party(name: &str) -> Value {
     json!({ "name": name, "address": "Hill 1", "tax_id": "DE123456789" })
 }
 

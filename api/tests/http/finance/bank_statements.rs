@@ -58,7 +58,7 @@ async fn a_column_mapping_is_tried_saved_and_used_for_the_banks_next_file() {
     let shop = Shop::open().await;
     let (node, first, second) = (&shop.node, shop.order("1-1").await, shop.order("1-2").await);
     let file = |order| format!("Päivä;Maksaja;Viesti;Kulut;Määrä\n11.03.2024;Aino;{};0,20;46,50\n", reference(order));
-    upload(node, &node.key, "/bank-statements", file(&first)).await.problem(422, "rule-violated");
+    upload(node, &node.key, "/bank-statements?outgoing=none", file(&first)).await.problem(422, "rule-violated");
     let unknown = shop.preview(file(&first)).await;
     assert!(unknown["refusal"].is_string() && unknown["summary"].is_null(), "{unknown}");
     let (fingerprint, amount) = (&unknown["columns"]["fingerprint"], &unknown["columns"]["columns"][4]);
@@ -83,7 +83,9 @@ async fn a_column_mapping_is_tried_saved_and_used_for_the_banks_next_file() {
     }
 
     let theirs = shop.post("/organizations", json!({ "name": "Rival" })).await.expect(201);
-    upload(node, theirs["key"].as_str().unwrap(), "/bank-statements", file(&first)).await.problem(422, "rule-violated");
+    upload(node, theirs["key"].as_str().unwrap(), "/bank-statements?outgoing=none", file(&first))
+        .await
+        .problem(422, "rule-violated");
     save(&[]).await.expect(200);
     assert_eq!(shop.preview(file(&first)).await["columns"]["saved"], false);
 }

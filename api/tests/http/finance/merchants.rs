@@ -400,7 +400,7 @@ async fn a_payout_on_a_bank_statement_needs_no_decision() {
     let file = csv(&[("Stripe Payments Europe", "Shop", "90.00"), ("Council", "Grant", "90.00")]);
     let preview = upload(&node, &shop.key, "/bank-statement-previews", file.clone()).await.expect(200);
     assert_eq!(preview["lines"][1]["outcome"], "payout");
-    let summary = upload(&node, &shop.key, "/bank-statements", file).await.expect(200);
+    let summary = upload(&node, &shop.key, "/bank-statements?outgoing=none", file).await.expect(200);
     assert_eq!([counts(&preview["summary"]), counts(&summary)], ["payouts 1, unmatched 1"; 2]);
     let credits = shop.get("bank-credits").await;
     let credit = credits["items"].as_array().unwrap().iter().find(|credit| credit["state"] == "ignored").unwrap();

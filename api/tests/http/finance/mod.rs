@@ -3,6 +3,7 @@
 pub(crate) mod bank_credits;
 pub(crate) mod bank_doubts;
 pub(crate) mod bank_statements;
+mod bank_verdicts;
 pub(crate) mod books;
 pub(crate) mod corrections;
 pub(crate) mod desk_money;

@@ -79,6 +79,8 @@ async fn a_closed_month_and_its_download_never_change() {
     settings["datev"]["client"] = json!(55_003);
     settings["datev"]["accounts"] = json!({ "till": 1 });
     assert_eq!(call(&node, "PUT", "/accounting-settings", settings.clone()).await.status, 400);
+    settings["datev"]["accounts"] = json!({ "card": 13_690 });
+    assert_eq!(call(&node, "PUT", "/accounting-settings", settings.clone()).await.status, 422);
     settings["datev"]["accounts"] = json!({ "card": 1_369 });
     call(&node, "PUT", "/accounting-settings", settings).await.expect(200);
     let order = sell(&node, &show, "1-1", json!([{ "method": "card", "amount": 700 }, { "method": "cash" }])).await;
@@ -92,7 +94,8 @@ async fn a_closed_month_and_its_download_never_change() {
     sell(&node, &show, "1-2", json!([{ "method": "card" }])).await;
     let closed = close("2027-01").await.expect(200);
     let section = &closed["sections"][0];
-    assert_eq!(json!([section["takings"], section["tax"], section["earned"]]), json!([12_840, 840, 0]));
+    assert_eq!(json!([section["net_receipts"], section["tax"], section["earned"]]), json!([12_840, 840, 0]));
+    assert_eq!(section["takings"], 10_700);
     assert_eq!(section["deferred_revenue"], json!({ "opening": 0, "added": 10_000, "released": 0, "closing": 10_000 }));
     let files = download(&node, "2027-01", "en").await;
     assert_eq!(files.len(), 9, "{:?}", files.keys());
@@ -112,8 +115,8 @@ async fn a_closed_month_and_its_download_never_change() {
     ];
     assert_eq!(rows, expected);
     let reference = order["booking_reference"].as_str().unwrap();
-    assert!(batch[2][13].ends_with(&format!(" {}\"", id(&order))), "{:?}", batch[2]);
-    assert!(files["journal-2027-01.csv"].contains(&format!(",{reference}\r\n")), "{files:?}");
+    assert!(batch[2][13].ends_with(&format!(" {reference}\"")), "{:?}", batch[2]);
+    assert!(files["journal-2027-01.csv"].contains(&format!(",{reference},\r\n")), "{files:?}");
     assert!(files["journal-2027-01.csv"].contains(",7%,7.00,,first key,Play,2027-03-01 20:00,100.00,"), "{files:?}");
 
     call(&node, "PATCH", &format!("/events/{event}"), json!({ "title": "Renamed" })).await.expect(200);
@@ -167,7 +170,9 @@ async fn a_month_waits_for_its_last_statement_and_counts_what_the_bank_booked_in
     call(&node, "POST", "/bank-credits", json!({ "order": id(&typed), "amount": 10_700 })).await.expect(201);
     clock.advance(2 * HOUR_MS);
     let import = async |lines: &str| {
-        upload(&node, &node.key, "/bank-statements", format!("Date;Text;Amount\n{lines}")).await.expect(200)
+        upload(&node, &node.key, "/bank-statements?outgoing=none&from=2027-01-01", format!("Date;Text;Amount\n{lines}"))
+            .await
+            .expect(200)
     };
     import("2027-01-27;Paint;-5.00\n2062-01-27;Slip of the pen;-5.00\n").await;
     let month = get(&node, "/months/2027-01").await.expect(200);
@@ -210,4 +215,76 @@ async fn a_statement_of_today_counts_from_local_midnight() {
     // It is February in Berlin, though not yet in UTC.
     clock.advance(3 * HOUR_MS / 4);
     assert_eq!(import().await, "2027-02-01T00:00:00.000Z");
+}
+
+#[tokio::test]
+async fn a_month_does_not_close_over_a_gap_between_statements_without_a_reason() {
+    let (clock, node, ..) = start().await;
+    clock.advance(2 * HOUR_MS);
+    let gaps_after = async |query: &str, file: &str| {
+        upload(&node, &node.key, &format!("/bank-statements{query}"), file.to_owned()).await.expect(200);
+        let month = get(&node, "/months/2027-01").await.expect(200);
+        let day = |gap: &Value, name: &str| gap[name].as_str().unwrap()[8..10].to_owned();
+        let gaps = month["statement_gaps"].as_array().into_iter().flatten();
+        gaps.map(|gap| format!("{}-{}", day(gap, "first_day"), day(gap, "last_day"))).collect::<Vec<_>>()
+    };
+    let with_balance = |lines: &str| format!("Date;Text;Amount;Balance\n{lines}");
+    gaps_after("", &with_balance("2027-01-04;Paint;-5.00;995.00\n2027-01-05;Glue;-5.00;990.00\n")).await;
+    assert!(gaps_after("", &with_balance("2027-01-08;Nails;-10.00;980.00\n")).await.is_empty(), "nothing moved");
+    let mt940 = ":20:1\n:25:1/2\n:60F:C270122EUR4980,00\n:61:2701250125D5,00NTRFNONREF\n:62F:C270125EUR4975,00\n";
+    assert_eq!(gaps_after("", mt940).await, ["09-24"]);
+    let plain = "Date;Text;Amount\n2027-01-29;Wood;-5.00\n";
+    assert_eq!(gaps_after("", plain).await, ["09-24", "26-28"]);
+    assert_eq!(gaps_after("?from=2027-01-26&until=2027-01-31", plain).await, ["09-24"]);
+
+    let close = async |body| call(&node, "POST", "/months/2027-01/close", body).await;
+    assert_eq!(close(json!({ "accept_warnings": true })).await.problem(409, "conflict")["reason"], "month-not-ready");
+    let closed = close(json!({ "gap_reason": "A grant, booked elsewhere" })).await.expect(200);
+    assert_eq!(closed["gap_reason"], "A grant, booked elsewhere");
+}
+
+#[tokio::test]
+async fn every_file_has_the_same_takings_and_vat_and_names_a_transfer() {
+    let (clock, node, event, show) = start().await;
+    enter_datev_numbers(&node).await;
+    let mut settings = get(&node, "/accounting-settings").await.expect(200);
+    settings["gift_tax_rate"] = json!(700);
+    call(&node, "PUT", "/accounting-settings", settings).await.expect(200);
+    let account = json!({ "offered": true, "holder": "House", "iban": "DE02100100100006820101", "bic": "",
+        "currency": "EUR", "days": 7, "grace_days": 3, "share": 25 });
+    call(&node, "PUT", "/bank-account", account).await.expect(200);
+    node.sell_gift_without_order("WINTER-4821-KD", money(2_140, "EUR"), Method::Card).await;
+    let order = sell(&node, &show, "1-1", json!([{ "method": "invoice" }])).await;
+    let statement = format!("Date;Text;Amount\n2027-01-31;Club {};104.86\n", reference(&order));
+    upload(&node, &node.key, "/bank-statements?outgoing=none", statement).await.expect(200);
+    let written_off = call(&node, "PUT", &format!("/orders/{}/write-off", id(&order)), Value::Null).await.expect(200);
+    assert_eq!(written_off["balance"]["unpaid_written_off"]["amount"], 214);
+    clock.advance(2 * HOUR_MS);
+
+    // The ticket has 7.00 of VAT, less 0.14 on what was written off, and the voucher 1.40.
+    for by in ["event", "tax", "method", "day"] {
+        let total = &get(&node, &format!("/reports?by={by}")).await.expect(200)["sections"][0]["total"];
+        assert_eq!(json!([total["takings"], total["tax"], total["net"]]), json!([10_486, 826, 11_800]), "{by}");
+    }
+    assert!(text(&node, "/reports?format=csv").await.contains("Memberships, donations and vouchers"));
+    let link = call(&node, "PUT", &format!("/events/{event}/promoter-link"), Value::Null).await.expect(200);
+    let token = link["url"].as_str().unwrap().split_once('#').unwrap().1;
+    let figures = get(&node, &format!("/event-figures?token={token}")).await.expect(200);
+    let takings = figures["showtimes"].as_array().unwrap().iter().map(|one| one["takings"]["amount"].as_i64().unwrap());
+    assert_eq!(takings.sum::<i64>(), 10_486);
+
+    let files = download(&node, "2027-01", "en").await;
+    for row in ["Total,Takings,EUR,104.86", "Total,VAT,EUR,8.26", "Total,Net receipts,EUR,126.26"] {
+        assert!(files["summary-2027-01-draft.csv"].contains(row), "{row}: {files:?}");
+    }
+    let named = [order["booking_reference"].as_str().unwrap(), "Club RF"];
+    let journal = &files["journal-2027-01-draft.csv"];
+    assert!(
+        journal.lines().any(|row| row.contains("Transfer received") && row.contains(&named.join(","))),
+        "{journal}"
+    );
+    let datev = &files["EXTF_Buchungsstapel_2027-01-draft_EUR.csv"];
+    let revenue = datev.lines().map(|row| row.split(';').collect::<Vec<_>>()).filter(|row| row.get(6) == Some(&"8300"));
+    assert_eq!(revenue.map(|row| row[..2].join(" ")).collect::<Vec<_>>(), ["107,00 \"H\"", "2,14 \"S\""]);
+    assert!(datev.contains(&named.join(" ")), "{datev}");
 }

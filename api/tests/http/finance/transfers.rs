@@ -53,7 +53,8 @@ impl Shop {
     }
 
     async fn import(&self, key: &str, file: impl Into<Body>) -> TestResponse {
-        let request = Request::post("/api/v1/bank-statements").header("authorization", format!("Bearer {key}"));
+        let request =
+            Request::post("/api/v1/bank-statements?outgoing=none").header("authorization", format!("Bearer {key}"));
         self.node.send(request.header("content-type", "application/octet-stream").body(file.into()).unwrap()).await
     }
 

@@ -249,6 +249,6 @@ fn remove_order(state: &mut State, cx: &mut Context, order: &Arc<Order>) {
     for exchange_order in state.exchange_orders_of(order.id).cloned().collect::<Vec<_>>() {
         remove_order(state, cx, &exchange_order);
     }
-    ledger::remove_example_order(state, cx, order.id);
+    ledger::remove_order(state, cx, order.id);
     orders::remove(state, cx, order.id);
 }

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::Added;
 use crate::finance::bank_transfers::BankAccount;
 use crate::finance::bank_transfers::credits::Payer;
+use crate::finance::bank_transfers::periods::StatementPeriod;
 use crate::finance::bank_transfers::statements::{ColumnMapping, Source};
 use crate::finance::money::Money;
 use crate::ids::{CreditId, OrderId, OrganizationId};
@@ -148,4 +149,5 @@ pub struct RecordStatementEnd {
     pub organization: OrganizationId,
     /// The start of the statement's last day in UTC.
     pub day_ms: u64,
+    pub period: Added<StatementPeriod, 13>,
 }

@@ -31,6 +31,8 @@ pub enum MerchantChange {
     SessionAccepted { account: u8 },
     /// The provider has said whether it holds back a refund until the account's balance covers it.
     RefundDelayed { task: TaskId, awaits_balance: bool },
+    /// The payment methods that the provider has refused for an account's page.
+    MethodsRefused { account: Option<u8>, methods: Vec<Box<str>> },
 }
 
 impl MerchantChange {
@@ -43,6 +45,7 @@ impl MerchantChange {
             Self::AccountChecked { .. } | Self::SessionAccepted { .. } | Self::RefundDelayed { .. } => {
                 rules_version::CORRECTIONS
             }
+            Self::MethodsRefused { .. } => rules_version::REFUSED_METHODS,
         }
     }
 }

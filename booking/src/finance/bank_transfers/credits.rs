@@ -15,8 +15,8 @@ use crate::finance::bank_transfers::statements::{Doubt, Source};
 use crate::finance::bank_transfers::transfers::{self, TransferMessage};
 use crate::finance::bank_transfers::{archived, booking_day};
 use crate::finance::books::ledger::{Posting, PostingId, PostingKind, post};
-use crate::finance::books::require_organization;
 use crate::finance::books::tenders::{Method, Tender};
+use crate::finance::books::{require_organization, write_offs};
 use crate::finance::merchants::balance;
 use crate::finance::money::Money;
 use crate::finance::refunds::find;
@@ -465,6 +465,9 @@ fn assign(state: &mut State, cx: &mut Context, actor: Actor, id: CreditId, to: O
 pub(super) fn pay_from_credits(state: &mut State, cx: &mut Context, actor: Actor, to: OrderId, id: CreditId) {
     let Some(order) = state.order(to).cloned() else { return };
     let available = state.unused_credit_amount(to);
+    if available > 0 {
+        write_offs::reverse(state, cx, actor, &order);
+    }
     if transfers::can_be_paid(state, &order, cx.now_ms) && available >= order.due().amount {
         deduct(state, cx, to, id, order.due().amount);
         transfers::pay(state, cx, actor, &order);

@@ -17,6 +17,7 @@
 //! - `booking_day`, `early`: when that money counts in the ledger, also if it came before a refund.
 //! - `credit_index`: what credits are found by.
 //! - `statements`: importing a statement's lines, and column mappings for CSV files.
+//! - `periods`: the days that the statements cover.
 //! - `questions`: transfers that were also recorded by hand, and asking staff whether two records are the same money.
 //! - `corrections`: reversing a credit, and undoing decisions about it.
 //! - `reminders`: e-mails about transfers and invoices that are due.
@@ -29,6 +30,7 @@ pub(crate) mod corrections;
 mod credit_index;
 pub mod credits;
 mod early;
+pub mod periods;
 pub mod questions;
 pub(crate) mod reminders;
 pub mod statements;
@@ -57,7 +59,7 @@ pub(crate) struct Bank {
     credits: credit_index::Credits,
     mappings: Table<statements::ColumnMapping>,
     reminders: Table<Reminder>,
-    statement_ends: Table<statements::StatementEnd>,
+    statement_ends: Table<periods::StatementEnd>,
 }
 
 owner!(Bank {
@@ -65,7 +67,7 @@ owner!(Bank {
     credits: credits::Credit,
     mappings: statements::ColumnMapping,
     reminders: Reminder,
-    statement_ends: statements::StatementEnd
+    statement_ends: periods::StatementEnd
 });
 
 /// An organization's bank account and its terms for payment by transfer.

@@ -10,8 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{
-    Actor, Command, ImportStatement, Proposal, RecordStatementEnd, Request, SetColumnMapping, StatementLine, Verdict,
-    text,
+    Actor, Command, ImportStatement, Proposal, Request, SetColumnMapping, StatementLine, Verdict, text,
 };
 use crate::finance::bank_transfers::archived;
 use crate::finance::bank_transfers::credits::{self, Credit, CreditState};
@@ -72,13 +71,6 @@ impl Credit {
     pub fn is_unbooked_reversal(&self) -> bool {
         self.doubt() == Some(Doubt::Reversal) && self.taken_back().is_none()
     }
-}
-
-/// The last day that an organization's imported statements reach.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct StatementEnd {
-    /// The start of the day in UTC.
-    pub day_ms: u64,
 }
 
 /// What the columns of a bank's CSV files mean.
@@ -146,15 +138,6 @@ fn ask_about_sum(state: &mut State, cx: &mut Context, sum: CreditId, part: Credi
     });
 }
 
-/// Notes how far a statement reaches. An older statement changes nothing.
-pub(crate) fn record_end(state: &mut State, cx: &mut Context, c: &RecordStatementEnd) -> Result<(), Rejection> {
-    require_organization(state, c.organization)?;
-    if state.statement_end_ms(c.organization) < Some(c.day_ms) {
-        state.bank.statement_ends.insert(&mut cx.journal, c.organization, Arc::new(StatementEnd { day_ms: c.day_ms }));
-    }
-    Ok(())
-}
-
 /// Uses a second listing of a transfer for what the first lacked: the payer's IBAN, or a text that names its orders.
 pub(super) fn complete(
     state: &mut State,
@@ -200,11 +183,6 @@ pub(crate) fn set_mapping(state: &mut State, cx: &mut Context, c: &SetColumnMapp
 }
 
 impl State {
-    /// The day in an organization's [`StatementEnd`].
-    pub fn statement_end_ms(&self, organization: OrganizationId) -> Option<u64> {
-        self.bank.statement_ends.get(&organization).map(|end| end.day_ms)
-    }
-
     /// The start in UTC of the last day that the imported statements reach. Older imports did not record it, so their
     /// newest credit stands in.
     pub fn statement_until_ms(&self, organization: OrganizationId) -> Option<u64> {

@@ -1,6 +1,7 @@
 //! The balance of an order: what was paid, what went back, and what either side still owes. It is not stored.
 //!
-//! Invariant: paid − went back − rounding = what the order costs now + owed to the buyer − owed by the buyer.
+//! Invariant: paid − went back − rounding = what the order costs now + owed to the buyer − owed by the buyer − what is
+//! neither paid nor owed.
 
 use std::collections::BTreeMap;
 
@@ -32,8 +33,12 @@ pub struct Balance {
     pub owed_to_buyer: i64,
     /// On invoice.
     pub unpaid: i64,
-    /// The part of `charged_back` that has been neither set off nor repaid.
+    /// The rest of the invoice that staff have given up.
+    pub unpaid_written_off: i64,
+    /// The part of `charged_back` that has been neither set off nor repaid, without `lost_donations`.
     pub open_chargeback: i64,
+    /// The donations that were charged back. They are neither given nor owed.
+    pub lost_donations: i64,
     /// The part of `charged_back` that the buyer has paid again. `paid` includes it.
     pub repaid: i64,
     /// Whether staff have given up getting `open_chargeback` back.
@@ -53,6 +58,11 @@ impl Balance {
         self.unpaid + self.open_chargeback
     }
 
+    /// The part of the order's price that is neither paid nor owed.
+    pub const fn not_owed(&self) -> i64 {
+        self.unpaid_written_off + self.lost_donations
+    }
+
     /// The part of a chargeback that had already gone back in another way, and could not be taken back.
     pub fn repaid_twice(&self) -> i64 {
         let made_credit = self.credited - self.paid.get(&Method::Gift).copied().unwrap_or(0);
@@ -65,14 +75,37 @@ impl Balance {
     }
 }
 
+/// What is open between the house and the buyer of an order, in minor units.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Debts {
+    /// Refunds, and transfers that are to be sent back.
+    pub to_buyer: i64,
+    /// An invoice, an awaited transfer, and chargebacks that have not been written off.
+    pub by_buyer: i64,
+}
+
 impl State {
+    pub fn debts(&self, order: &Order) -> Debts {
+        if order.awaits_transfer() {
+            return Debts { to_buyer: 0, by_buyer: self.awaited_amount(order) };
+        }
+        let balance = self.balance(order);
+        Debts {
+            to_buyer: balance.owed_to_buyer + self.unused_credit_amount(order.id),
+            by_buyer: if balance.is_written_off { balance.unpaid } else { balance.owed_by_buyer() },
+        }
+    }
+
     pub fn balance(&self, order: &Order) -> Balance {
         let uncovered = self.uncovered_chargeback(order.id);
+        let open_chargeback = self.owed_chargeback(order);
         let mut balance = Balance {
             // An appeal leaves money owed without a refund under older rules, or if the buyer had repaid it.
             owed_to_buyer: self.owed_to_buyer(order) + (-uncovered).max(0),
             unpaid: self.unpaid(order.organization, order.id),
-            open_chargeback: uncovered.max(0),
+            unpaid_written_off: self.unpaid_written_off(order.id),
+            open_chargeback,
+            lost_donations: uncovered.max(0) - open_chargeback,
             ..Balance::default()
         };
         for payment in self.payments_of(order).into_iter().filter(|one| one.tender.method != Method::Invoice) {

@@ -3,12 +3,13 @@
 //!
 //! - while a dispute is open, the order's credit is withheld and nothing is paid out;
 //! - when it is lost, unpaid refunds and unspent credit are set off, and so are later refunds;
-//! - the customer can repay the rest;
+//! - the customer can repay the rest, apart from donations, which nobody owes;
 //! - when it is won on appeal, what was set off goes back after all.
 
 use std::collections::BTreeSet;
 
 use crate::command::Actor;
+use crate::finance::books::items::ItemKind;
 use crate::finance::books::ledger::{Posting, PostingKind, post};
 use crate::finance::books::order_postings;
 use crate::finance::books::tenders::{Method, Tender};
@@ -16,10 +17,12 @@ use crate::finance::gift_vouchers::credit::{self, GiftFlows};
 use crate::finance::gift_vouchers::shop;
 use crate::finance::merchants::disputes::{DisputeState, Disputes};
 use crate::finance::payments::OnlinePayment;
+use crate::finance::refunds::lines::LineRefund;
 use crate::finance::refunds::{RefundState, paying_back, reports};
 use crate::ids::{GiftId, OrderId, RefundId};
 use crate::messages::{self, MessageKind};
 use crate::operations::archive::ArchiveKey;
+use crate::selling::orders::lines::OrderLine;
 use crate::selling::orders::{Order, OrderStep, add_step, change};
 use crate::state::{Context, State};
 use crate::store::table::Stored;
@@ -49,7 +52,8 @@ pub(crate) fn post_chargeback(state: &mut State, cx: &mut Context, order: &Order
     let is_chargeback = |posting: &&Posting| posting.kind == PostingKind::Chargeback(id);
     let earlier = state.postings_of(id).map(|(_, posting)| posting).filter(is_chargeback);
     let amount = amount.max(earlier.map(|posting| posting.by_method(Method::Online)).sum());
-    if amount == 0 || !state.follows(rules_version::CORRECTIONS) {
+    let is_voided = state.order(id).is_some_and(|order| order.voided_test.is_some());
+    if amount == 0 || is_voided || !state.follows(rules_version::CORRECTIONS) {
         return;
     }
     // An order from before the ledger existed has to be posted first.
@@ -172,7 +176,7 @@ fn cover(state: &mut State, cx: &mut Context, order: &Order) -> Vec<RefundId> {
     let mut changed = Vec::new();
     for refund in order.refunds.iter().filter(|one| matches!(one.state, RefundState::Failed | RefundState::Due)) {
         let due = state.refund_money_amount(order.id, refund);
-        let amount = due.min(state.open_chargeback(order.id));
+        let amount = due.min(state.owed_chargeback(order));
         if amount <= 0 {
             continue;
         }
@@ -186,7 +190,7 @@ fn cover(state: &mut State, cx: &mut Context, order: &Order) -> Vec<RefundId> {
         return changed;
     }
     for made in GiftFlows::of(state, order).credit.into_iter().rev() {
-        let amount = made.standing.min(state.unreserved_gift_balance(made.gift)).min(state.open_chargeback(order.id));
+        let amount = made.standing.min(state.unreserved_gift_balance(made.gift)).min(state.owed_chargeback(order));
         if amount > 0 {
             take_back_credit(state, cx, order, made.refund, made.gift, amount);
             changed.push(made.refund);
@@ -247,6 +251,23 @@ impl State {
     /// The part of an order's chargebacks that has been neither set off nor repaid, in minor units.
     pub fn open_chargeback(&self, order: OrderId) -> i64 {
         self.uncovered_chargeback(order).max(0)
+    }
+
+    /// The part of the open chargeback that the buyer owes.
+    pub fn owed_chargeback(&self, order: &Order) -> i64 {
+        self.owed_chargeback_after(order, &[])
+    }
+
+    /// Like [`Self::owed_chargeback`], once these lines have been refunded.
+    pub(crate) fn owed_chargeback_after(&self, order: &Order, lines: &[LineRefund]) -> i64 {
+        let open = self.open_chargeback(order.id);
+        if open == 0 || !self.follows(rules_version::UNOWED_DONATIONS) {
+            return open;
+        }
+        let kind_of = |one: &LineRefund| order.stored_lines().get(usize::from(one.line)).map(OrderLine::kind);
+        let refunded = lines.iter().filter(|one| kind_of(one) == Some(ItemKind::Donation)).map(|one| one.amount);
+        let donations = order.kept_for(ItemKind::Donation) - refunded.sum::<i64>();
+        (open - donations.max(0)).max(0)
     }
 
     /// Like [`Self::open_chargeback`], but negative if an appeal has won back what was set off.

@@ -10,7 +10,7 @@ use crate::finance::gift_vouchers::credit::GiftFlows;
 use crate::finance::money::Money;
 use crate::finance::refunds::RefundState;
 use crate::ids::{OrderId, TillId};
-use crate::selling::orders::{Order, OrderStep, Payment, add_step, change};
+use crate::selling::orders::{OrderStep, Payment, add_step, change};
 use crate::state::{Context, State};
 use crate::{Added, limits, rules_version};
 
@@ -321,21 +321,12 @@ fn is_entered(kind: PostingKind, tender: &Tender) -> bool {
 impl State {
     /// A posting with its corrections; `None` unless staff recorded it by hand and it is not a correction itself.
     pub fn manual_posting(&self, id: PostingId) -> Option<ManualPosting> {
-        self.manual_posting_as_of(id, |_| true)
-    }
-
-    /// Like `manual_posting`, but only with the corrections that `counts` accepts.
-    pub(crate) fn manual_posting_as_of(
-        &self,
-        id: PostingId,
-        counts: impl Fn(PostingId) -> bool,
-    ) -> Option<ManualPosting> {
         let original = Posting::clone(self.posting(id).filter(|posting| self.is_manual(id, posting))?);
         let tenders = original.tenders.iter().filter(|tender| is_entered(original.kind, tender)).cloned().collect();
         let payment = DeskPayment { tenders, rounding: original.rounding };
         let mut manual = ManualPosting { id, original, payment, corrections: Vec::new(), is_reversed: false };
         let mut last = id;
-        while let Some((next, correction)) = self.correction_of(last).filter(|(next, _)| counts(*next)) {
+        while let Some((next, correction)) = self.correction_of(last) {
             manual.apply(next, correction);
             last = next;
         }
@@ -381,12 +372,5 @@ impl State {
         let own =
             postings.filter(|(_, posting)| posting.kind == PostingKind::Movement && posting.till == Some(till.id));
         own.filter_map(|(id, _)| self.manual_posting(id)).collect()
-    }
-
-    /// How a sale at the desk was paid, with only the changes of method that `counts` accepts.
-    pub(crate) fn desk_payment_as_of(&self, order: &Order, counts: impl Fn(PostingId) -> bool) -> Option<DeskPayment> {
-        let Payment::Desk(_) = order.payment else { return None };
-        let (sale, _) = self.postings_of(order.id).find(|(_, posting)| posting.kind == PostingKind::Sale(order.id))?;
-        Some(self.manual_posting_as_of(sale, counts)?.payment)
     }
 }

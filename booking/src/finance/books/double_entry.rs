@@ -1,5 +1,5 @@
-//! A posting as the debit and credit lines of double-entry bookkeeping. The journal and the month end are made of
-//! these.
+//! A posting as the debit and credit lines of double-entry bookkeeping. Reports, the journal and the month end are
+//! sums of these.
 
 use crate::finance::books::items::{Booking, Item, TaxSum};
 use crate::finance::books::ledger::{Posting, PostingId, PostingKind};
@@ -41,7 +41,6 @@ impl Account {
             (kind == PostingKind::Float, Self::Floats),
             (kind == PostingKind::Difference, Self::CashDifferences),
             (kind == PostingKind::CardDifference, Self::CardDifferences),
-            (matches!(kind, PostingKind::Chargeback(_) | PostingKind::ChargebackSetOff(..)), Self::Chargebacks),
             (kind == PostingKind::ProviderFee, Self::ProviderFees),
             (kind == PostingKind::ProviderPayout, Self::ProviderPayouts),
         ];
@@ -58,6 +57,8 @@ pub struct EntryLine<'a> {
     pub item: Option<Item>,
     /// What the line adds to the taxable sales. Only takings and taxed gift vouchers have this.
     pub taxed: Option<TaxSum>,
+    /// The taxes other than VAT that were paid on top of the item. They have a line of their own.
+    pub levy: i64,
 }
 
 impl State {
@@ -77,7 +78,7 @@ impl State {
 
     /// The lines of a posting. They sum to zero.
     pub fn entry_lines<'a>(&self, id: PostingId, posting: &'a Posting) -> Vec<EntryLine<'a>> {
-        let plain = |account, amount| EntryLine { account, amount, tender: None, item: None, taxed: None };
+        let plain = |account, amount| EntryLine { account, amount, tender: None, item: None, taxed: None, levy: 0 };
         let gift_taxes = self.gift_taxes(posting);
         let mut lines = Vec::new();
         for (nth, tender) in posting.tenders.iter().enumerate() {
@@ -98,26 +99,28 @@ impl State {
             None
         };
         let is_imported = sold.is_some_and(|order| self.is_opening_balance(order));
-        for mut item in self.posting_items(posting.kind) {
+        let lost_donations = self.charged_back_donations(id, posting);
+        let donations = -lost_donations.iter().map(|item| item.gross).sum::<i64>();
+        let items = self.posting_items(posting.kind).into_iter().chain(self.written_off_items(id, posting));
+        for mut item in items.chain(lost_donations) {
             if is_imported {
                 lines.push(EntryLine { item: Some(item), ..plain(Account::Imported, -item.gross) });
                 continue;
             }
+            let mut levy = 0;
             if item.rate != item.vat_rate && self.has_separate_accounts(id) {
-                lines.push(plain(Account::Levies, -item.levy));
+                levy = item.levy;
+                lines.push(plain(Account::Levies, -levy));
                 item = item.without_levy();
             }
             let Booking { account, is_takings, .. } = item.kind.booking();
             let taxed = is_takings.then_some(TaxSum { rate: item.rate, gross: item.gross, tax: item.tax });
-            lines.push(EntryLine { item: Some(item), taxed, ..plain(account, -item.gross) });
+            lines.push(EntryLine { item: Some(item), taxed, levy, ..plain(account, -item.gross) });
         }
-        let opposite = Account::opposite(posting.kind).filter(|account| *account != Account::Chargebacks);
-        let opposite = opposite.map(|account| (account, posting.own_account_amount()));
-        let donations = self.charged_back_donations(id, posting);
+        let opposite = Account::opposite(posting.kind).map(|account| (account, posting.own_account_amount()));
         let others = [
             (Account::Rounding, posting.rounding),
             (Account::RefundsDue, posting.owed),
-            (Account::Donations, -donations),
             (Account::Chargebacks, donations - posting.uncovered_chargeback()),
         ];
         let others = others.into_iter().chain(opposite).filter(|(_, amount)| *amount != 0);

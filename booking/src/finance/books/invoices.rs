@@ -159,7 +159,7 @@ pub struct Invoice {
     pub details: Added<Box<InvoiceDetails>, 9>,
     /// Printed between the prefix and the sequence number, on documents that were issued after a restore.
     pub series: Added<Box<str>, 9>,
-    /// The payment deadline of the unpaid invoice that this one replaces after an exchange.
+    /// The payment deadline of the unpaid invoice that this one replaces.
     pub kept_due_ms: Added<u64, 11>,
     /// On the credit note that cancelled an invoice after an exchange, if the new one could not be issued. Not printed.
     pub awaits_invoice: Added<MissingDetails, 11>,
@@ -171,6 +171,17 @@ pub struct InvoiceDraft {
     pub invoice: Invoice,
     /// While anything is missing, the invoice cannot be issued.
     pub missing: MissingDetails,
+}
+
+/// Where an invoice stands, by its order's balance.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum InvoiceState {
+    Open,
+    Overdue,
+    /// Nothing is owed, perhaps because a rest was written off.
+    Paid,
+    /// Credit notes have taken back all of it.
+    Cancelled,
 }
 
 impl Invoice {
@@ -376,6 +387,9 @@ fn compose(state: &State, c: &IssueInvoice, now_ms: u64) -> Result<InvoiceDraft,
     // The credit note that cancels an earlier invoice takes a number first.
     let has_invoice = net_invoice(state, c.order).is_some_and(|earlier| !earlier.lines.is_empty());
     let sequence = next_sequence(state, c.organization) + u32::from(has_invoice);
+    let corrected =
+        state.current_invoice(c.order).filter(|_| has_invoice && state.follows(rules_version::CORRECTED_INVOICES));
+    let awaited_due_ms = state.awaiting_note(c.order).and_then(|note| *note.kept_due_ms);
     let mut invoice = Invoice {
         id: InvoiceId { organization: c.organization, sequence },
         order: c.order,
@@ -390,7 +404,7 @@ fn compose(state: &State, c: &IssueInvoice, now_ms: u64) -> Result<InvoiceDraft,
         taxes: Vec::new(),
         details: Added(None),
         series: series(state),
-        kept_due_ms: Added(state.awaiting_note(c.order).and_then(|note| *note.kept_due_ms)),
+        kept_due_ms: Added(awaited_due_ms.or_else(|| corrected?.due_at_ms())),
         awaits_invoice: Added(None),
     };
     invoice.add_items(state, &order, PostingKind::Sale(c.order), None);
@@ -500,8 +514,13 @@ fn next_sequence(state: &State, organization: OrganizationId) -> u32 {
 }
 
 /// Gives a document the next number and the current time, stores it, and sends it to the buyer.
-fn file(state: &mut State, cx: &mut Context, document: Invoice) -> Arc<Invoice> {
+fn file(state: &mut State, cx: &mut Context, mut document: Invoice) -> Arc<Invoice> {
     let organization = document.id.organization;
+    if let Some(settings) = state.invoice_settings(organization)
+        && state.follows(rules_version::CORRECTED_INVOICES)
+    {
+        document.settings.prefix.clone_from(&settings.prefix);
+    }
     let sequence = next_sequence(state, organization);
     let id = InvoiceId { organization, sequence };
     let document = Arc::new(Invoice { id, issued_at_ms: cx.now_ms, series: series(state), ..document });
@@ -528,6 +547,25 @@ impl State {
         let due = order.refunds.iter().filter(|refund| refund.state == RefundState::Due);
         let due = due.map(|refund| self.refund_money_amount(order.id, refund));
         (self.unpaid(order.organization, order.id) - due.sum::<i64>()).max(0)
+    }
+
+    /// An invoice's state, and what is still to be paid for it in minor units; `None` for a credit note.
+    pub fn invoice_state(&self, invoice: &Invoice, now_ms: u64) -> Option<(InvoiceState, i64)> {
+        if invoice.corrects.is_some() {
+            return None;
+        }
+        let later = self.invoices_of(invoice.order).filter(|other| other.id.sequence > invoice.id.sequence);
+        let credited: i64 = later.take_while(|other| other.corrects.is_some()).map(|note| -note.total()).sum();
+        let unpaid = self.unpaid(invoice.id.organization, invoice.order);
+        Some(if credited >= invoice.total() {
+            (InvoiceState::Cancelled, 0)
+        } else if unpaid <= 0 {
+            (InvoiceState::Paid, 0)
+        } else if invoice.due_at_ms().is_some_and(|due_ms| due_ms + DAY_MS <= now_ms) {
+            (InvoiceState::Overdue, unpaid)
+        } else {
+            (InvoiceState::Open, unpaid)
+        })
     }
 
     pub fn invoice(&self, id: InvoiceId) -> Option<&Arc<Invoice>> {

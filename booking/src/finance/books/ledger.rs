@@ -106,6 +106,8 @@ pub enum PostingKind {
     /// One of two postings that cancel out. The first lets a transfer pay the invoice as it was on that day, and the
     /// second owes it to the payer again from the day on which a refund reduced the invoice.
     EarlyTransfer(OrderId, CreditId),
+    /// Staff gave up the rest of an invoice.
+    WrittenOff(OrderId),
 }
 
 impl PostingKind {
@@ -136,6 +138,7 @@ impl PostingKind {
             | Self::GiftOrdered(order)
             | Self::CreditRestored(order)
             | Self::EarlyTransfer(order, _)
+            | Self::WrittenOff(order)
             | Self::ChargebackSetOff(order, _)
             | Self::Chargeback(order) => Some(order),
             Self::MethodChanged(order) => order,
@@ -359,8 +362,8 @@ fn last_related_ms(state: &State, posting: &Posting) -> u64 {
     related.chain(posting.correction.as_ref().map(|correction| correction.of)).map(|id| id.at_ms).max().unwrap_or(0)
 }
 
-/// Removes the postings of an example order, which never involved real money. Closed tills are left unchanged.
-pub(crate) fn remove_example_order(state: &mut State, cx: &mut Context, order: OrderId) {
+/// Removes the postings of an example or a test sale, which never involved real money. Closed tills are left unchanged.
+pub(crate) fn remove_order(state: &mut State, cx: &mut Context, order: OrderId) {
     let ids: Vec<PostingId> = state.postings_of(order).map(|(id, _)| id).collect();
     for id in ids {
         let Some(posting) = state.books.ledger.remove(&mut cx.journal, id) else { continue };

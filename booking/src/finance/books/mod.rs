@@ -7,6 +7,7 @@
 //! - `balance`: what was paid for an order, what went back, and what either side owes.
 //! - `unusual_refunds`: refunds and payouts that a manager should look at.
 //! - `set_offs`: setting refunds off against unpaid invoices.
+//! - `write_offs`: giving up the rest of an invoice.
 //! - `corrections`, `posting_ids`: reversing what staff recorded by hand, and changing its payment method.
 //! - `tills`: a clerk's session at a desk, and its closing.
 //! - `chargebacks`: payments lost in disputes.
@@ -47,6 +48,7 @@ pub(crate) mod settlement;
 pub mod tenders;
 pub mod tills;
 pub mod unusual_refunds;
+pub(crate) mod write_offs;
 
 pub use order_postings::LedgerBackfill;
 

@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::Actor;
 use crate::finance::bank_transfers::credits::CreditStatus;
+use crate::finance::bank_transfers::periods::StatementGap;
 use crate::finance::books::daily_totals::Totals;
 use crate::finance::books::double_entry::{Account, EntryLine};
 use crate::finance::books::items::{ItemKind, Source, TaxSum};
@@ -20,9 +21,11 @@ use crate::finance::books::reconciliation::{self, LedgerSide, Reconciliation};
 use crate::finance::books::report::Payments;
 use crate::finance::books::tenders::Method;
 use crate::finance::books::tills::{Flow, Till};
+use crate::finance::merchants::Mode;
 use crate::finance::money::Currency;
 use crate::ids::TicketId;
 use crate::ids::{CreditId, EventId, OrganizationId, ShowtimeId};
+use crate::limits::DAY_MS;
 use crate::selling::orders::Ticket;
 use crate::selling::orders::lines::OrderLine;
 use crate::selling::orders::{Order, order_ids_around};
@@ -108,7 +111,7 @@ pub struct MonthFigures {
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct MonthDetails {
-    /// The price of the tickets that were imported from another system. It is in no other figure.
+    /// The price of the tickets that were imported from another system. It counts only in the takings.
     pub imported: i64,
     /// Taxes other than VAT.
     pub levies: i64,
@@ -139,9 +142,15 @@ impl MonthFigures {
         self.memberships.as_deref().unwrap_or_default()
     }
 
+    /// Sales and exchanges less refunds and write-offs, with tax, as in a report.
+    pub fn takings(&self) -> i64 {
+        let sums = self.tickets.iter().chain(&self.fees).chain(self.extras()).chain(self.memberships());
+        sums.map(|sum| sum.gross).sum::<i64>() + self.details.map_or(0, |details| details.levies + details.imported)
+    }
+
     /// Money received less money paid back or charged back, apart from donations. Months without `details` did not
     /// deduct chargebacks.
-    pub fn takings(&self) -> i64 {
+    pub fn net_receipts(&self) -> i64 {
         let chargebacks = self.details.map_or(0, |_| self.chargebacks);
         self.flows.iter().map(|flow| flow.received - flow.paid_out).sum::<i64>() + chargebacks
             - self.donations.unwrap_or(0)
@@ -246,6 +255,12 @@ pub struct MonthChecks {
     pub invoice_range: Option<(u32, u32)>,
     /// Missing in months that were closed under older rules.
     pub reconciliation: Added<Reconciliation, 10>,
+    /// Those that reach into the month. Missing if there are none.
+    pub statement_gaps: Added<Vec<StatementGap>, 13>,
+    /// Why the month was closed in spite of them.
+    pub gap_reason: Added<Box<str>, 13>,
+    /// The month's sales in test mode that leaving that mode would void. Missing if there are none.
+    pub test_sales: Added<u32, 13>,
 }
 
 /// A performance as the month's journal names it.
@@ -289,6 +304,8 @@ impl State {
         let mut sections: BTreeMap<Currency, MonthFigures> = BTreeMap::new();
         let mut payments: BTreeMap<Currency, Payments> = BTreeMap::new();
         let mut ledger = LedgerSide::default();
+        let merchant = self.merchant(organization);
+        let awaits_voiding = merchant.is_some_and(|one| one.selling_mode == Some(Mode::Test) || one.voiding.is_some());
         let has_details = self.follows(rules_version::RECONCILIATION);
         checks.earlier_entries =
             self.count_postings(organization, self.closed_until_ms(organization)..period.starts_at_ms);
@@ -298,13 +315,12 @@ impl State {
         self.visit_postings(organization, period.time_ms(), |state, (id, posting)| {
             let lines = state.entry_lines(id, posting);
             sections.entry(posting.currency).or_default().add(posting, &lines);
-            // None of these moves any money.
-            let is_set_off = has_details && matches!(posting.kind, PostingKind::ChargebackSetOff(..));
-            if !is_set_off
-                && posting.billed_chargeback() == 0
-                && lines.iter().all(|line| line.account != Account::Imported)
+            payments.entry(posting.currency).or_default().add(posting, &lines);
+            if let PostingKind::Sale(order) | PostingKind::GiftOrdered(order) = posting.kind
+                && awaits_voiding
+                && state.order(order).is_some_and(|order| state.is_test_sale(order))
             {
-                payments.entry(posting.currency).or_default().add(posting);
+                *checks.test_sales.get_or_insert_default() += 1;
             }
             checks.entries += 1;
             checks.unbalanced += u32::from(lines.iter().map(|line| line.amount).sum::<i64>() != 0);
@@ -417,7 +433,13 @@ impl State {
         let invoices = self.invoices_before(organization, u32::MAX);
         let invoices = invoices.filter(|invoice| period.time_ms().contains(&invoice.issued_at_ms));
         let sequences: BTreeSet<u32> = invoices.map(|invoice| invoice.id.sequence).collect();
+        let mut gaps = self.statement_gaps(organization);
+        // Noon in UTC falls on the same day in nearly every time zone.
+        let noon_ms = |day_ms| day_ms + DAY_MS / 2;
+        gaps.retain(|gap| noon_ms(gap.first_day_ms) < period.ends_at_ms);
+        gaps.retain(|gap| noon_ms(gap.last_day_ms) >= period.starts_at_ms);
         MonthChecks {
+            statement_gaps: Added(Some(gaps).filter(|gaps| !gaps.is_empty())),
             open_tills: self.tills_open_before(organization, period.ends_at_ms),
             undecided_credits: undecided.count() as u32,
             statement_until_ms: self.statement_until_ms(organization),

@@ -90,6 +90,7 @@ pub(crate) fn close(state: &mut State, cx: &mut Context, actor: Actor, c: &Close
     let (organization, period) = (*organization, &report.period);
     require_organization(state, organization)?;
     text::at_most("time_zone", &period.zone, limits::LABEL_CHARS_MAX)?;
+    text::at_most("gap_reason", report.checks.gap_reason.as_deref().unwrap_or_default(), limits::REASON_CHARS_MAX)?;
     text::between("days", period.ends_at_ms.saturating_sub(period.starts_at_ms) / DAY_MS, 26, 33)?;
     if report.len() > limits::MONTH_ROWS_MAX {
         return Err(text::too_many("performances, people and payouts in a month", limits::MONTH_ROWS_MAX));

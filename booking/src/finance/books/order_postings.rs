@@ -80,7 +80,9 @@ pub(crate) fn post_changes(state: &mut State, cx: &mut Context, actor: Actor, co
 
 /// Adds the postings that an order is missing. A sale or refund that `clerk` has just made counts in the clerk's till.
 pub(crate) fn post_order(state: &mut State, cx: &mut Context, id: OrderId, clerk: Option<Actor>) {
-    let has_money = |order: &&Arc<Order>| order.paid_order() == id && (order.was_paid() || order.received() != 0);
+    let has_money = |order: &&Arc<Order>| {
+        order.paid_order() == id && (order.was_paid() || order.received() != 0) && order.voided_test.is_none()
+    };
     let Some(order) = state.order(id).filter(has_money).cloned() else { return };
     let posted: Vec<PostingKind> = state.postings_of(id).map(|(_, posting)| posting.kind).collect();
     let reversals = state.postings_of(id).filter(|(_, posting)| posting.correction.is_some());

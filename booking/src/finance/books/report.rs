@@ -1,4 +1,4 @@
-//! Reports: sums of postings. They read only data that never changes once posted, so the same query at the same log
+//! Reports: sums of the lines in `double_entry`. They read only data that never changes once posted, so the same query at the same log
 //! index gives the same result on every node, at any later time. The one exception is a filter on the showtimes' start
 //! times. Names, time zones and file formats are left to the callers.
 
@@ -8,9 +8,10 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 
 use crate::command::Actor;
-use crate::finance::books::items::{Item, ItemKind};
+use crate::finance::books::double_entry::{Account, EntryLine};
+use crate::finance::books::items::ItemKind;
 use crate::finance::books::ledger::{Posting, PostingId, PostingKind};
-use crate::finance::books::tenders::{DeskPayment, Method, Tender};
+use crate::finance::books::tenders::{DeskPayment, Method};
 use crate::finance::books::tills::Flow;
 use crate::finance::gift_vouchers::gift_tax::pro_rata;
 use crate::finance::money::Currency;
@@ -28,9 +29,8 @@ pub enum GroupBy {
     Tier,
     TicketType,
     Tax,
+    /// An order that was paid in several ways counts with each of them, in proportion.
     Method,
-    /// Like `Method`, but an order that was paid in several ways counts with each of them, in proportion.
-    Tender,
     Channel,
     Person,
     Voucher,
@@ -96,95 +96,109 @@ pub struct Figures {
     pub exchanged_out: i64,
     /// The new tickets and the fees of exchanges, less their old tickets.
     pub exchanged: i64,
+    /// The rests of invoices that were given up, as a positive amount.
+    pub written_off: i64,
     /// The part of the takings that was sold online.
     pub online: i64,
+    /// The part of the takings that another ticket system has reported, with its VAT.
+    pub imported: i64,
     /// The fees included in the takings, net of refunds.
     pub fees: i64,
     pub discounts: i64,
+    /// VAT, including that of `gifts`.
     pub tax: i64,
-    /// Taxed gift vouchers sold, less those spent. Only a report by tax rate has these, and its `tax` includes theirs.
+    /// Taxes other than VAT.
+    pub levies: i64,
+    /// Taxed gift vouchers sold, less those spent. They belong to no showtime.
     pub gifts: i64,
     /// The extras included in the takings, net of refunds.
     pub extras: i64,
     /// Like `extras`.
     pub memberships: i64,
-    /// Net of refunds. They are not part of the takings.
+    /// Net of refunds and chargebacks. They are not part of the takings.
     pub donations: i64,
 }
 
 impl Figures {
-    /// Sales and exchanges less refunds, with tax.
+    /// Sales and exchanges less refunds and write-offs, with tax.
     pub fn takings(&self) -> i64 {
-        self.sold + self.exchanged - self.refunded
+        self.sold + self.exchanged - self.refunded - self.written_off
+    }
+
+    /// What VAT is charged on.
+    pub fn net(&self) -> i64 {
+        self.takings() - self.imported + self.gifts - self.tax - self.levies
+    }
+
+    const fn counts(&mut self) -> [&mut i64; 5] {
+        [&mut self.tickets, &mut self.free, &mut self.returned, &mut self.exchanged_in, &mut self.exchanged_out]
+    }
+
+    const fn amounts(&mut self) -> [&mut i64; 14] {
+        [
+            &mut self.sold,
+            &mut self.refunded,
+            &mut self.exchanged,
+            &mut self.written_off,
+            &mut self.online,
+            &mut self.imported,
+            &mut self.fees,
+            &mut self.discounts,
+            &mut self.tax,
+            &mut self.levies,
+            &mut self.gifts,
+            &mut self.extras,
+            &mut self.memberships,
+            &mut self.donations,
+        ]
     }
 
     /// Adds the part of an order's figures that lies between two running totals of its payments. Tickets cannot be
     /// divided, so they count with the first payment.
-    fn add_share(&mut self, whole: &Self, paid: Range<i64>, total: i64) {
-        let Self {
-            tickets,
-            free,
-            returned,
-            sold,
-            refunded,
-            exchanged_in,
-            exchanged_out,
-            exchanged,
-            online,
-            fees,
-            discounts,
-            tax,
-            gifts,
-            extras,
-            memberships,
-            donations,
-        } = *whole;
-        let share = |amount| pro_rata(amount, paid.end, total) - pro_rata(amount, paid.start, total);
-        if paid.start == 0 {
-            self.tickets += tickets;
-            self.free += free;
-            self.returned += returned;
-            self.exchanged_in += exchanged_in;
-            self.exchanged_out += exchanged_out;
+    fn add_share(&mut self, mut whole: Self, paid: Range<i64>, total: i64) {
+        for (own, count) in self.counts().into_iter().zip(whole.counts()).filter(|_| paid.start == 0) {
+            *own += *count;
         }
-        self.sold += share(sold);
-        self.exchanged += share(exchanged);
-        self.refunded += share(refunded);
-        self.online += share(online);
-        self.fees += share(fees);
-        self.discounts += share(discounts);
-        self.tax += share(tax);
-        self.gifts += share(gifts);
-        self.extras += share(extras);
-        self.memberships += share(memberships);
-        self.donations += share(donations);
+        for (own, amount) in self.amounts().into_iter().zip(whole.amounts()) {
+            *own += pro_rata(*amount, paid.end, total) - pro_rata(*amount, paid.start, total);
+        }
     }
 
-    fn add(&mut self, item: &Item, channel: Channel, kind: PostingKind) {
+    /// Adds a line that has an item, or that is a taxed gift voucher.
+    fn add(&mut self, line: &EntryLine<'_>, is_online: bool, kind: PostingKind) {
+        self.tax += line.taxed.map_or(0, |sum| sum.tax);
+        let Some(item) = line.item else {
+            self.gifts -= line.amount;
+            return;
+        };
+        let gross = item.gross + line.levy;
         match item.kind {
             ItemKind::Ticket | ItemKind::GiftVoucher => {}
-            ItemKind::Fee => self.fees += item.gross,
-            ItemKind::Extra => self.extras += item.gross,
-            ItemKind::Membership => self.memberships += item.gross,
-            ItemKind::Donation => self.donations += item.gross,
+            ItemKind::Fee => self.fees += gross,
+            ItemKind::Extra => self.extras += gross,
+            ItemKind::Membership => self.memberships += gross,
+            ItemKind::Donation => self.donations += gross,
         }
         if !item.kind.booking().is_takings {
             return;
+        } else if let PostingKind::WrittenOff(_) = kind {
+            self.written_off -= gross;
         } else if let PostingKind::Exchange(..) = kind {
             self.exchanged_in += item.tickets().max(0);
             self.exchanged_out -= item.tickets().min(0);
-            self.exchanged += item.gross;
+            self.exchanged += gross;
         } else if item.quantity > 0 && !matches!(kind, PostingKind::Refund(..)) {
             self.tickets += item.tickets();
-            self.free += if item.gross == 0 { item.tickets() } else { 0 };
-            self.sold += item.gross;
+            self.free += if gross == 0 { item.tickets() } else { 0 };
+            self.sold += gross;
         } else {
             self.returned -= item.tickets();
-            self.refunded -= item.gross;
+            self.refunded -= gross;
         }
-        self.online += if channel == Channel::Online { item.gross } else { 0 };
+        self.online += if is_online { gross } else { 0 };
+        self.imported += if line.account == Account::Imported { gross } else { 0 };
         self.discounts += item.discount;
-        self.tax += item.tax;
+        self.levies += line.levy;
     }
 }
 
@@ -219,8 +233,10 @@ pub struct Payments {
     pub floats: i64,
     /// What card terminals took more than their tills recorded.
     pub card_differences: i64,
-    /// Payments lost in disputes, less what was set off against them or repaid. Negative.
+    /// Payments that banks took back in disputes. Negative.
     pub chargebacks: i64,
+    /// The part of the chargebacks that was no donation, less what was set off against them or repaid.
+    pub losses: i64,
     /// Negative.
     pub provider_fees: i64,
     /// Money that the provider sent to the bank account. Negative.
@@ -231,19 +247,16 @@ pub struct Payments {
 }
 
 impl Payments {
-    pub(super) fn add(&mut self, posting: &Posting) {
+    pub(super) fn add(&mut self, posting: &Posting, lines: &[EntryLine<'_>]) {
         self.change.add(posting);
         self.rounding += posting.rounding;
-        if let PostingKind::ChargebackSetOff(..) = posting.kind {
-            // The loss becomes a refund that was paid out, which keeps the flows equal to the takings.
-            for tender in &Tender::only(Method::Online, posting.owed) {
-                Flow::add(&mut self.flows, tender, 1);
-            }
-        }
-        // So does the part that the customer repays.
-        let billed = posting.billed_chargeback();
-        for tender in &Tender::only(Method::Online, -billed.abs()) {
-            Flow::add(&mut self.flows, tender, billed.signum());
+        let of_account = |account| lines.iter().filter(move |line| line.account == account);
+        self.losses += of_account(Account::Chargebacks).map(|line| line.amount).sum::<i64>();
+        let moves_no_money = matches!(posting.kind, PostingKind::ChargebackSetOff(..))
+            || posting.billed_chargeback() != 0
+            || of_account(Account::Imported).next().is_some();
+        if moves_no_money {
+            return;
         }
         if let Some(account) = self.own_account(posting.kind) {
             *account += posting.own_account_amount();
@@ -260,7 +273,7 @@ impl Payments {
             PostingKind::Difference => Some(&mut self.differences),
             PostingKind::Float => Some(&mut self.floats),
             PostingKind::CardDifference => Some(&mut self.card_differences),
-            PostingKind::Chargeback(_) | PostingKind::ChargebackSetOff(..) => Some(&mut self.chargebacks),
+            PostingKind::Chargeback(_) => Some(&mut self.chargebacks),
             PostingKind::ProviderFee => Some(&mut self.provider_fees),
             PostingKind::ProviderPayout => Some(&mut self.provider_payouts),
             PostingKind::Sale(_)
@@ -276,10 +289,12 @@ impl Payments {
             | PostingKind::CreditReceived(_)
             | PostingKind::CreditReturned(_)
             | PostingKind::SetOff(..)
+            | PostingKind::ChargebackSetOff(..)
             | PostingKind::MethodChanged(_)
             | PostingKind::GiftVoided(_)
             | PostingKind::CreditRestored(_)
             | PostingKind::EarlyTransfer(..)
+            | PostingKind::WrittenOff(_)
             | PostingKind::GiftReplaced(_) => None,
         }
     }
@@ -294,17 +309,8 @@ pub struct Section {
 }
 
 impl Section {
-    fn add_gift_taxes(&mut self, state: &State, posting: &Posting) {
-        for (_, sum) in state.gift_taxes(posting) {
-            for figures in [self.rows.entry(RowKey::Rate(sum.rate)).or_default(), &mut self.total] {
-                figures.gifts += sum.gross;
-                figures.tax += sum.tax;
-            }
-        }
-    }
-
     /// Divides the figures of a sale or a refund among the payment methods of its order.
-    fn add_by_tender(&mut self, figures: &Figures, shares: &[(RowKey, i64)]) {
+    fn add_by_method(&mut self, figures: Figures, shares: &[(RowKey, i64)]) {
         let (total, mut before) = (shares.iter().map(|(_, amount)| amount).sum(), 0);
         for (key, amount) in shares {
             self.rows.entry(key.clone()).or_default().add_share(figures, before..before + amount, total);
@@ -386,42 +392,41 @@ impl State {
             }
         }
         self.visit_reported_postings(query, |state, id, posting| {
-            if showtimes.is_none() {
-                let section = sections.entry(posting.currency).or_default();
-                section.payments.get_or_insert_default().add(posting);
-                if query.group_by == GroupBy::Tax {
-                    section.add_gift_taxes(state, posting);
-                }
-            }
-            let Some(order) = posting.kind.order().and_then(|id| state.order(id)) else { return };
-            if showtimes.is_some_and(|is_included| !order.each_showtime().any(is_included)) {
+            let order = posting.kind.order().and_then(|id| state.order(id)).map(|order| &**order);
+            if showtimes.is_some_and(|is_included| !order.is_some_and(|one| one.each_showtime().any(is_included))) {
                 return;
             }
+            let lines = state.entry_lines(id, posting);
+            if showtimes.is_none() {
+                sections.entry(posting.currency).or_default().payments.get_or_insert_default().add(posting, &lines);
+            }
+            let is_online = order.is_some_and(|order| order.channel() == Channel::Online);
             let mut undivided = Figures::default();
-            for item in state.posting_items(posting.kind) {
-                if showtimes.is_some_and(|is_included| !item.showtime(order).is_some_and(is_included)) {
+            for line in lines.iter().filter(|line| line.item.is_some() || line.taxed.is_some()) {
+                let showtime = || line.item?.showtime(order?);
+                if showtimes.is_some_and(|is_included| !showtime().is_some_and(is_included)) {
                     continue;
                 }
                 let section = sections.entry(posting.currency).or_default();
-                section.total.add(&item, order.channel(), posting.kind);
-                if query.group_by == GroupBy::Tender {
-                    undivided.add(&item, order.channel(), posting.kind);
+                section.total.add(line, is_online, posting.kind);
+                if query.group_by == GroupBy::Method && line.item.is_some() {
+                    undivided.add(line, is_online, posting.kind);
                 } else {
-                    let key = state.row_key(query, id.at_ms, posting, order, &item).unwrap_or(RowKey::None);
-                    section.rows.entry(key).or_default().add(&item, order.channel(), posting.kind);
+                    let key = state.row_key(query, (id, posting), order, line).unwrap_or(RowKey::None);
+                    section.rows.entry(key).or_default().add(line, is_online, posting.kind);
                 }
             }
-            if undivided != Figures::default() {
-                let shares = state.payment_shares(order, (id, posting), *index);
-                sections.entry(posting.currency).or_default().add_by_tender(&undivided, &shares);
+            if let Some(order) = order.filter(|_| undivided != Figures::default()) {
+                let shares = state.payment_shares(order, (id, posting), query);
+                sections.entry(posting.currency).or_default().add_by_method(undivided, &shares);
             }
         });
         sections
     }
 
-    /// How much each method paid of an exchange's difference, or else of the order until then, as of a log index,
-    /// largest first. Never empty.
-    fn payment_shares(&self, order: &Order, of: (PostingId, &Posting), index: u64) -> Vec<(RowKey, i64)> {
+    /// How much each method paid of an exchange's difference, or else of the order until then, largest first.
+    /// Never empty. A change of method after the report's end does not count.
+    fn payment_shares(&self, order: &Order, of: (PostingId, &Posting), query: &ReportSpec<'_>) -> Vec<(RowKey, i64)> {
         let is_paid_exchange = |one: &Posting| matches!(one.kind, PostingKind::Exchange(..)) && !one.tenders.is_empty();
         let payments = self.postings_of(order.id).filter(|(id, one)| {
             if is_paid_exchange(of.1) {
@@ -433,7 +438,7 @@ impl State {
         let corrected =
             payments.flat_map(|first| std::iter::successors(Some(first), |(id, _)| self.correction_of(*id)));
         let mut amounts: BTreeMap<Method, i64> = BTreeMap::new();
-        for (_, posting) in corrected.filter(|(id, _)| id.index <= index) {
+        for (_, posting) in corrected.filter(|(id, _)| id.index <= query.index && id.at_ms < query.time_ms.end) {
             let tenders = posting.payments().map(|tender| (tender.method, tender.amount));
             // A transfer was posted when it arrived, so the sale only uses up what was owed.
             for (method, amount) in
@@ -461,37 +466,37 @@ impl State {
     fn row_key(
         &self,
         query: &ReportSpec<'_>,
-        at_ms: u64,
-        posting: &Posting,
-        order: &Order,
-        item: &Item,
+        (id, posting): (PostingId, &Posting),
+        order: Option<&Order>,
+        line: &EntryLine<'_>,
     ) -> Option<RowKey> {
-        let prices = || item.part(order).and_then(|part| self.prices_of(part.showtime, part.places.prices));
+        let part = || line.item?.part(order?);
+        let prices = || part().and_then(|part| self.prices_of(part.showtime, part.places.prices));
+        let showtime = || line.item?.showtime(order?);
         let named = |name: &str| (!name.is_empty()).then(|| RowKey::Name(name.into()));
         match query.group_by {
-            GroupBy::Event => Some(RowKey::Event(self.showtime(item.showtime(order)?)?.event)),
-            GroupBy::Showtime => item.showtime(order).map(RowKey::Showtime),
-            GroupBy::Day => Some(RowKey::Day((query.start_of_day)(at_ms))),
-            GroupBy::Tier | GroupBy::TicketType if item.part(order).is_none() => named(&item.order_line(order)?.name),
-            GroupBy::Tier => named(&prices()?.tier(item.line?.0)?.name),
-            GroupBy::TicketType => named(&prices()?.ticket_type(item.line?.0, item.line?.1)?.name),
-            GroupBy::Tax => item.kind.booking().is_takings.then_some(RowKey::Rate(item.rate)),
-            GroupBy::Method | GroupBy::Tender => {
-                // The order has its latest payment method, but a report must not see later changes.
-                let counts = |id: PostingId| id.index <= query.index && id.at_ms < query.time_ms.end;
-                Some(self.desk_payment_as_of(order, counts).map_or_else(|| order.paid_by(), |paid| paid.row_key()))
+            GroupBy::Event => Some(RowKey::Event(self.showtime(showtime()?)?.event)),
+            GroupBy::Showtime => showtime().map(RowKey::Showtime),
+            GroupBy::Day => Some(RowKey::Day((query.start_of_day)(id.at_ms))),
+            GroupBy::Tier | GroupBy::TicketType if part().is_none() => named(&line.item?.order_line(order?)?.name),
+            GroupBy::Tier => named(&prices()?.tier(line.item?.line?.0)?.name),
+            GroupBy::TicketType => {
+                let (tier, ticket_type) = line.item?.line?;
+                named(&prices()?.ticket_type(tier, ticket_type)?.name)
             }
-            GroupBy::Channel => Some(RowKey::Channel(order.channel())),
+            GroupBy::Tax => line.taxed.map(|sum| RowKey::Rate(sum.rate)),
+            // Items are divided among their order's payments, which leaves only taxed gift vouchers.
+            GroupBy::Method => Some(RowKey::Method(Method::Gift)),
+            GroupBy::Channel => Some(RowKey::Channel(order.map_or(Channel::Desk, Order::channel))),
             GroupBy::Person => {
                 let is_staff = !matches!(posting.by, Actor::Buyer | Actor::Node) && !self.is_own_purchase(posting);
                 is_staff.then_some(RowKey::Person(posting.by))
             }
-            GroupBy::Voucher => item.voucher.or_else(|| item.part(order)?.places.voucher()).map(RowKey::Voucher),
-            GroupBy::Campaign => named(&order.campaign.as_ref()?.label()),
+            GroupBy::Voucher => line.item?.voucher.or_else(|| part()?.places.voucher()).map(RowKey::Voucher),
+            GroupBy::Campaign => named(&order?.campaign.as_ref()?.label()),
             GroupBy::Reason => {
-                let refund =
-                    order.refunds.iter().find(|refund| posting.kind == PostingKind::Refund(order.id, refund.id));
-                named(&refund?.reason)
+                let PostingKind::Refund(_, refund) = posting.kind else { return None };
+                named(&order?.refund(refund)?.reason)
             }
         }
     }

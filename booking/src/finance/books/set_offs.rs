@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 
 use crate::command::Actor;
-use crate::finance::books::chargebacks;
 use crate::finance::books::ledger::{Posting, PostingId, PostingKind, post};
 use crate::finance::books::tenders::{Method, Tender};
+use crate::finance::books::{chargebacks, write_offs};
 use crate::finance::refunds::RefundState;
 use crate::ids::{OrderId, OrganizationId, RefundId, ShowtimeId, TillId};
 use crate::selling::orders::{OrderStep, add_step, change};
@@ -19,6 +19,7 @@ pub(crate) fn set_off(state: &mut State, cx: &mut Context, id: OrderId, by: Acto
     let Some(order) = state.order(id).filter(|_| state.follows(rules_version::CORRECTIONS)).cloned() else { return };
     chargebacks::withdraw_unpaid_bill(state, cx, by, &order);
     for refund in order.refunds.iter().filter(|refund| refund.state == RefundState::Due) {
+        write_offs::reverse(state, cx, by, &order);
         let unpaid = state.unpaid(order.organization, id);
         if unpaid <= 0 {
             return;

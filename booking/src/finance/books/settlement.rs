@@ -112,7 +112,7 @@ pub(crate) fn pay_invoice(
 /// What the buyer can pay at the desk now: the invoice, and once that is paid a chargeback.
 pub(crate) fn payable(state: &State, order: &Order) -> i64 {
     let unpaid = state.unpaid(order.organization, order.id);
-    if unpaid == 0 && state.follows(rules_version::BALANCES) { state.open_chargeback(order.id) } else { unpaid }
+    if unpaid == 0 && state.follows(rules_version::BALANCES) { state.owed_chargeback(order) } else { unpaid }
 }
 
 pub(crate) fn record_invoice_payment(state: &mut State, cx: &mut Context, by: Actor, order: &Order, paid: DeskPayment) {

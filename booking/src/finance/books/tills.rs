@@ -414,6 +414,7 @@ pub(crate) fn count(state: &mut State, cx: &mut Context, posting: &Posting, sign
         | PostingKind::Difference
         | PostingKind::CreditRestored(_)
         | PostingKind::EarlyTransfer(..)
+        | PostingKind::WrittenOff(_)
         | PostingKind::GiftOrdered(_)
         | PostingKind::CreditReceived(_)
         | PostingKind::CreditReturned(_)

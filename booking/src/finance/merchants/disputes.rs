@@ -1,6 +1,9 @@
 //! Disputes: a cardholder asks their bank to reverse a payment. A lost dispute is posted as a chargeback; tickets stay
 //! valid until staff void them. The most recent report about a dispute wins, even if reports are repeated or arrive out
 //! of order.
+//!
+//! A refund that staff make at the provider also takes a payment back and leaves the tickets valid, so it is recorded as
+//! a lost dispute.
 
 use std::sync::Arc;
 
@@ -8,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{Actor, ReportDispute, RetryTask, WriteOffChargeback, text};
-use crate::finance::books::chargebacks;
+use crate::finance::books::{chargebacks, write_offs};
 use crate::finance::money::Money;
 use crate::finance::refunds::{self, Refund, RefundState};
 use crate::finance::tasks;
@@ -16,6 +19,9 @@ use crate::ids::{OrderId, OrganizationId};
 use crate::selling::orders::{self, Order, OrderStep};
 use crate::state::{Context, State};
 use crate::{Added, limits, rules_version};
+
+/// The `reason` of a refund that was made at the provider.
+pub const DASHBOARD_REFUND: &str = "dashboard_refund";
 
 /// The status of a dispute. The variants are in chronological order. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -51,6 +57,10 @@ pub struct Dispute {
 }
 
 impl Dispute {
+    pub fn is_dashboard_refund(&self) -> bool {
+        *self.reason == *DASHBOARD_REFUND
+    }
+
     /// A sort key for reports. Provider timestamps are in seconds, so two reports can tie; the more advanced state then
     /// counts as newer.
     fn recency(&self) -> impl Ord {
@@ -80,6 +90,23 @@ impl State {
         self.merchants.disputes.get(&(organization, order)).map_or(&[], |disputes| &disputes.all)
     }
 
+    /// Whether a report is of a refund that the books have already: staff have settled a failed refund with it, or it
+    /// was booked after a restore.
+    pub fn is_booked_as_refund(&self, c: &ReportDispute) -> bool {
+        let is_same = |refund: &Refund| match &refund.reference {
+            Some(reference) => *reference == c.dispute.reference,
+            None => refund.state == RefundState::Done && refund.amount == c.dispute.amount.amount,
+        };
+        let was_paid_online = |order: &Order, refund: &Refund| {
+            order.refunded_payment(refund) == Some(c.order) && self.refund_money_amount(order.id, refund) > 0
+        };
+        c.dispute.is_dashboard_refund()
+            && self.disputes_of(c.organization, c.order).iter().all(|known| known.reference != c.dispute.reference)
+            && self.paid_order(c.order).is_some_and(|order| {
+                order.refunds.iter().any(|refund| is_same(refund) && was_paid_online(order, refund))
+            })
+    }
+
     pub(crate) fn has_disputes(&self, organization: OrganizationId) -> bool {
         self.disputed_orders(organization, OrderId(0)).next().is_some()
     }
@@ -105,6 +132,9 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDispute) -> 
     order.online().ok_or(Rejection::NotFound(Resource::Payment))?;
     text::name("dispute", &c.dispute.reference)?;
     text::at_most("reason", &c.dispute.reason, limits::NAME_CHARS_MAX)?;
+    if state.follows(rules_version::DASHBOARD_REFUNDS) && state.is_booked_as_refund(c) {
+        return Ok(());
+    }
     let mut disputes = state.disputes_of(c.organization, c.order).to_vec();
     match disputes.iter_mut().find(|existing| existing.reference == c.dispute.reference) {
         Some(existing) if existing.recency() >= c.dispute.recency() => return Ok(()),
@@ -150,7 +180,8 @@ fn set_written_off(state: &mut State, cx: &mut Context, id: OrderId, is_written_
     }
 }
 
-/// The books already count a chargeback as a loss, so writing it off posts nothing.
+/// Writes off what the buyer owes, or undoes that. The books already count a chargeback as a loss, so only the rest of
+/// an invoice is posted.
 pub(crate) fn write_off(
     state: &mut State,
     cx: &mut Context,
@@ -159,10 +190,18 @@ pub(crate) fn write_off(
 ) -> Result<Arc<Order>, Rejection> {
     let order = refunds::find(state, c.order, Some(c.organization))?;
     let balance = state.balance(&order);
-    if c.is_written_off && balance.open_chargeback == 0 {
+    let unpaid = if state.follows(rules_version::WRITE_OFFS) { state.still_to_pay(&order) } else { 0 };
+    if c.is_written_off && balance.open_chargeback + unpaid == 0 {
         return Err(Conflict::NothingToWriteOff.into());
     }
-    if balance.is_written_off != c.is_written_off {
+    if !c.is_written_off {
+        write_offs::reverse(state, cx, actor, &order);
+    } else if unpaid > 0 {
+        let earlier = state.postings_of(c.order).filter(|(_, posting)| posting.correction.is_some()).count();
+        text::count("corrections", earlier + 1, 1, limits::CORRECTIONS_MAX)?;
+        write_offs::write_off(state, cx, actor, &order, unpaid);
+    }
+    if balance.is_written_off != c.is_written_off && (balance.open_chargeback > 0 || !c.is_written_off) {
         set_written_off(state, cx, c.order, c.is_written_off);
         let step = OrderStep::WrittenOff(c.is_written_off);
         orders::change(state, cx, c.order, |order, now_ms| orders::add_step(order, now_ms, actor, step));

@@ -9,6 +9,7 @@
 pub mod alerts;
 pub mod balance;
 pub mod disputes;
+pub mod test_sales;
 
 use std::sync::Arc;
 
@@ -21,7 +22,7 @@ use crate::ids::{OrderId, OrganizationId};
 use crate::messages::owners::{self, Setting};
 use crate::state::{Context, State};
 use crate::store::table::{Table, owner};
-use crate::{Added, limits};
+use crate::{Added, limits, rules_version};
 
 /// Whether payments move real money. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -77,6 +78,9 @@ pub struct Merchant {
     /// Like `account_problem`, this is about where new orders are paid, which may be the cluster's provider.
     pub refusals: Added<alerts::Refusals, 9>,
     pub account_problem: Added<alerts::AccountProblem, 9>,
+    /// The payment methods that Stripe refuses there, so that its page does not offer them.
+    pub refused_methods: Added<Vec<Box<str>>, 13>,
+    pub voiding: Added<test_sales::Voiding, 13>,
 }
 
 impl Merchant {
@@ -170,6 +174,9 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, actor: Actor, c: &Chan
             }
             if std::mem::replace(&mut merchant.selling_mode, *mode) != *mode {
                 owners::tell_of(state, cx, c.organization, actor, Setting::StripeMode(*mode));
+                if state.follows(rules_version::VOIDED_TEST_SALES) {
+                    merchant.start_voiding();
+                }
             }
         }
         MerchantChange::WebhookReceived { webhook_secret } => {
@@ -189,14 +196,22 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, actor: Actor, c: &Chan
         MerchantChange::SessionAccepted { account } if Some(*account) == merchant.selling_number() => {
             merchant.clear_alerts();
         }
+        MerchantChange::MethodsRefused { account, methods } if *account == merchant.selling_number() => {
+            text::count("methods", methods.len(), 0, limits::PAYMENT_METHODS_MAX)?;
+            methods.iter().try_for_each(|method| text::name("methods", method))?;
+            *merchant.refused_methods = Some(methods.clone()).filter(|methods| !methods.is_empty());
+        }
         // The organization has switched to another account during the check.
-        MerchantChange::AccountChecked { .. } | MerchantChange::SessionAccepted { .. } => {}
+        MerchantChange::AccountChecked { .. }
+        | MerchantChange::SessionAccepted { .. }
+        | MerchantChange::MethodsRefused { .. } => {}
         MerchantChange::RefundDelayed { task, awaits_balance } => {
             tasks::set_awaits_balance(state, cx, c.organization, *task, *awaits_balance);
         }
     }
     if merchant.selling_number() != before.selling_number() {
         merchant.clear_alerts();
+        *merchant.refused_methods = None;
     }
     if merchant != *before {
         state.merchants.all.insert(&mut cx.journal, c.organization, Arc::new(merchant));

@@ -70,8 +70,10 @@ impl RefundSplit {
             part
         };
         let (balance, has_balance) = (state.balance(order), state.follows(rules_version::BALANCES));
-        let charged_back = take(balance.open_chargeback);
-        let mut set_off = take(if has_balance { balance.unpaid } else { 0 });
+        let charged_back = take(state.owed_chargeback_after(order, lines));
+        // What was written off was never paid, so it is not paid back either.
+        let unpaid = balance.unpaid + balance.unpaid_written_off;
+        let mut set_off = take(if has_balance { unpaid } else { 0 });
         let paid_by_gifts: i64 = credit::refundable_to_gifts(state, order).into_iter().map(|(_, amount)| amount).sum();
         // No gift voucher can have paid for another, so none gets that price back.
         let gift_line = order.gift_line().filter(|_| state.follows(rules_version::GIFT_REFUNDS_AS_MONEY));
@@ -79,7 +81,7 @@ impl RefundSplit {
         let owed_to_gifts = gift_price.map_or(paid_by_gifts, |line| paid_by_gifts.min(amount - line.amount));
         let to_gifts = take(if as_credit { amount } else { owed_to_gifts - already_paid.credited() });
         // Rules 10 repaid gift vouchers while the invoice was still unpaid.
-        set_off += take(balance.unpaid - set_off);
+        set_off += take(unpaid - set_off);
         let is_limited = has_balance || !order.exchanges().is_empty();
         let mut by_provider: Vec<(OrderId, i64)> = state
             .provider_payments(order)

@@ -273,6 +273,7 @@ pub(crate) fn merchant(c: &ChangeMerchant) -> Option<Draft> {
         | MerchantChange::Reseal { .. }
         | MerchantChange::AccountChecked { .. }
         | MerchantChange::SessionAccepted { .. }
+        | MerchantChange::MethodsRefused { .. }
         | MerchantChange::RefundDelayed { .. } => None,
     }
 }

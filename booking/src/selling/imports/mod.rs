@@ -187,6 +187,7 @@ fn create_order(
         campaign: Added(None),
         pickup: Added(None),
         link: Added(None),
+        voided_test: Added(None),
     };
     let codes = codes(&order, by_showtime);
     store(state, cx, order, codes);

@@ -230,12 +230,11 @@ impl State {
         })
     }
 
-    /// An organization's oldest gift voucher order that still has personal data, with the time in ms at which it was
-    /// placed.
-    pub(crate) fn oldest_gift_order(&self, organization: OrganizationId) -> Option<(u64, OrderId)> {
+    /// An organization's gift voucher orders that still have personal data, oldest first, each with the time in ms at
+    /// which it was placed.
+    pub(crate) fn gift_orders(&self, organization: OrganizationId) -> impl Iterator<Item = (u64, OrderId)> {
         let ids = (organization, 0, OrderId(0))..=(organization, u64::MAX, OrderId(u128::MAX));
-        let ((_, placed_at_ms, id), ()) = self.orders.all.index().buyers.gift_orders.range(ids).next()?;
-        Some((*placed_at_ms, *id))
+        self.orders.all.index().buyers.gift_orders.range(ids).map(|((_, placed_at_ms, id), ())| (*placed_at_ms, *id))
     }
 
     /// How many times the buyer with this address hash has used a voucher.

@@ -158,6 +158,7 @@ impl OrderDraft<'_> {
             pickup: Added(None),
             campaign: Added(None),
             link: Added(None),
+            voided_test: Added(None),
         }
     }
 }

@@ -283,6 +283,8 @@ pub struct Order {
     pub campaign: Added<Box<Campaign>, 11>,
     /// The e-mails about an order without this have the token of its hold.
     pub link: Added<link::OrderLink, 12>,
+    /// Present if it was bought in test mode, and has been voided and taken out of the ledger.
+    pub voided_test: Added<(), 13>,
 }
 
 impl Order {

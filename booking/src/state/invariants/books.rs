@@ -7,7 +7,7 @@ use crate::catalogue::prices::calculation::share;
 use crate::finance::bank_transfers::credits::Credit;
 use crate::finance::books::invoices::Invoice;
 use crate::finance::books::items::ItemKind;
-use crate::finance::books::ledger::{Posting, PostingKind};
+use crate::finance::books::ledger::{Posting, PostingId, PostingKind};
 use crate::finance::books::months::ClosedMonth;
 use crate::finance::books::tenders::Method;
 use crate::finance::books::tills::Till;
@@ -16,7 +16,7 @@ use crate::finance::gift_vouchers::gift_changes::GiftState;
 use crate::identity::organizations::Organization;
 use crate::ids::{OrderId, OrganizationId, TillId};
 use crate::selling::holds::HoldState;
-use crate::selling::orders::Order;
+use crate::selling::orders::{Order, Ticket};
 use crate::selling::reservations::Reservation;
 use crate::state::State;
 use crate::store::table::Stored;
@@ -25,7 +25,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
     let mut cash: BTreeMap<TillId, i64> = BTreeMap::new();
     for (id, posting) in Posting::scan(state) {
-        if !balances(state, posting) {
+        if !balances(state, id, posting) {
             broken.push(format!("a posting does not balance: {id:?} {posting:?}"));
         }
         if let Some(till) =
@@ -35,6 +35,12 @@ pub(super) fn check(state: &State) -> Vec<String> {
         }
     }
     for (id, order) in Order::scan(state).filter(|_| state.ledger_complete_since().is_some()) {
+        if order.voided_test.is_some() {
+            if state.postings_of(id).next().is_some() || order.tickets.iter().any(Ticket::is_valid) {
+                broken.push(format!("the test sale {id} has postings or valid tickets"));
+            }
+            continue;
+        }
         if order.paid_order() == id && !is_posted(state, order) {
             broken.push(format!("the ledger does not say what {id} says: {order:?}"));
         }
@@ -112,18 +118,18 @@ fn check_gifts(state: &State) -> Vec<String> {
     broken
 }
 
-/// Whether the tenders equal the items sold plus the rounding and the change in debt.
-fn balances(state: &State, posting: &Posting) -> bool {
-    let tendered: i64 = posting.tenders.iter().map(|tender| tender.amount).sum();
-    let sold: i64 = state.posting_items(posting.kind).iter().map(|item| item.gross).sum();
+/// Whether a posting's debits equal its credits.
+fn balances(state: &State, id: PostingId, posting: &Posting) -> bool {
     let has_order = posting.kind.order().is_none_or(|order| state.order(order).is_some());
-    has_order && tendered == sold + posting.rounding + posting.owed + posting.own_account_amount()
+    has_order && state.entry_lines(id, posting).iter().map(|line| line.amount).sum::<i64>() == 0
 }
 
 fn adds_up(state: &State, order: &Order) -> bool {
     let balance = state.balance(order);
     balance.total_paid() - balance.went_back() - balance.rounding
-        == order.received() - order.refunded_amount() + balance.owed_to_buyer - balance.owed_by_buyer()
+        == order.received() - order.refunded_amount() + balance.owed_to_buyer
+            - balance.owed_by_buyer()
+            - balance.not_owed()
 }
 
 fn is_posted(state: &State, order: &Order) -> bool {

@@ -57,7 +57,7 @@ impl BoxOffice {
         standing.map(|(id, posting)| (id, -posting.by_method(Invoice))).last()
     }
 
-    fn write_off(&mut self, order: OrderId, is_written_off: bool) -> Result<(), Rejection> {
+    pub(crate) fn write_off(&mut self, order: OrderId, is_written_off: bool) -> Result<(), Rejection> {
         self.apply(WriteOffChargeback { organization: SHOP, order, is_written_off }.into_command()).map(drop)
     }
 
@@ -289,7 +289,7 @@ fn a_customer_repays_a_chargeback_and_a_reversal_makes_it_one_again() {
     let (month, money) = (office.month_figures(office.this_month()), office.report(GroupBy::Event).payments.unwrap());
     let reported = money.flows.iter().map(|flow| flow.received - flow.paid_out).sum::<i64>() + money.chargebacks;
     assert_eq!(
-        [month.takings(), reported, month.provider_closing(), month.receivables.closing()],
+        [month.net_receipts(), reported, month.provider_closing(), month.receivables.closing()],
         [1_000, 1_000, 0, 0]
     );
 
@@ -331,4 +331,34 @@ fn a_voucher_that_was_bought_with_a_disputed_payment_is_withheld_and_its_rest_co
     office.dispute(id, 10_000, Won);
     office.answer_refunds(id, &RefundEvent::Done);
     assert_eq!((office.left_on("BOUGHT"), office.order_balance(id).refunded), (Some((0, 0)), left));
+}
+
+#[test]
+fn a_refund_at_the_provider_is_booked_once() {
+    for is_resolved_first in [false, true] {
+        let mut office = BoxOffice::new();
+        let rest = office.by_card();
+        let order = office.buy_with(2, &[], rest).unwrap();
+        let order = office.capture(order.id, 2 * TICKET_PRICE).unwrap();
+        office.refund(&order, &[0], false).unwrap();
+        office.answer_refunds(order.id, &refused());
+        if is_resolved_first {
+            let id = office.latest(order.id).refunds[0].task.unwrap();
+            let resolve = booking::command::ResolveTask { id, organization: SHOP, done: true, note: "By hand".into() };
+            office.apply(resolve.into_command()).unwrap();
+        }
+        let dispute = Dispute {
+            reference: "re_9".into(),
+            state: Lost,
+            amount: euros(TICKET_PRICE),
+            reason: booking::finance::merchants::disputes::DASHBOARD_REFUND.into(),
+            opened_at_ms: 1,
+            respond_by_ms: None,
+            as_of_ms: 1,
+        };
+        office.apply(ReportDispute { organization: SHOP, order: order.id, dispute }.into_command()).unwrap();
+        let balance = office.order_balance(order.id);
+        assert_eq!((balance.went_back(), balance.owed_to_buyer, balance.owed_by_buyer()), (TICKET_PRICE, 0, 0));
+        assert_eq!(office.month_figures(office.this_month()).provider_closing(), TICKET_PRICE);
+    }
 }

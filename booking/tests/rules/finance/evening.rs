@@ -53,10 +53,8 @@ fn till_closing_is_exact_and_never_changes() {
         [(700, 2 * TICKET_PRICE, 2 * (294 + 17))]
     );
     let (index, report) = (office.fixture.index, office.report(GroupBy::Method));
-    assert_eq!(
-        (report.rows[&RowKey::Method(Cash)].takings(), report.rows[&RowKey::Mixed].takings()),
-        (TICKET_PRICE, TICKET_PRICE)
-    );
+    assert!(report.rows.keys().eq(&[Cash, Card].map(RowKey::Method)));
+    assert_eq!(report.total.takings(), 2 * TICKET_PRICE);
     assert_eq!(report.payments.as_ref().map(|money| (money.movements, money.differences)), Some((-1_250, -500)));
 
     // Later transactions belong to the next till session and leave the closed one unchanged.

@@ -107,3 +107,19 @@ fn tax_rounded_per_rate_sums_to_zero_after_a_full_refund() {
     assert_eq!(taxes.fold((0, 0), |(gross, tax), sum| (gross + sum.gross, tax + sum.tax)), (0, 0));
     assert_eq!(office.invoice(order.id, "Firm"), Err(Conflict::NothingToInvoice.into()));
 }
+
+#[test]
+fn a_correction_has_todays_prefix_and_keeps_the_deadline() {
+    let mut office = BoxOffice::new();
+    office.set_invoicing(TaxRounding::PerRate);
+    let order = office.sell(1, all_by(Method::Invoice)).unwrap();
+    office.invoice(order.id, "Frim").unwrap();
+    office.advance(13 * booking::limits::DAY_MS);
+    let settings = InvoiceSettings::clone(office.fixture.state.invoice_settings(SHOP).unwrap());
+    let settings = InvoiceSettings { prefix: "S-".into(), ..settings };
+    office.apply(Command::SetInvoicing(SetInvoicing { organization: SHOP, settings }.into())).unwrap();
+    office.invoice(order.id, "Firm").unwrap();
+    let all: Vec<_> = office.fixture.state.invoices_of(order.id).collect();
+    assert_eq!(all.iter().map(|one| one.number()).collect::<Vec<_>>(), ["R-00001", "S-00002", "S-00003"]);
+    assert_eq!((all[1].corrects.as_deref(), all[2].due_at_ms()), (Some("R-00001"), all[0].due_at_ms()));
+}

@@ -46,7 +46,7 @@ impl BoxOffice {
         self.update_showtime(SHOW, |details| details.starts_at_ms = u64::from(month.next().0) * MONTH_MS - 1);
     }
 
-    fn tax_gifts_at(&mut self, gift_tax_rate: Option<u32>) {
+    pub(crate) fn tax_gifts_at(&mut self, gift_tax_rate: Option<u32>) {
         let settings = AccountingSettings { zone: "UTC".into(), gift_tax_rate, datev: DatevSettings::default() };
         self.apply(Command::SetAccounting(SetAccounting { organization: SHOP, settings }.into())).unwrap();
     }
@@ -90,7 +90,7 @@ fn balances_carry_over_and_a_postponement_counts_in_the_open_month() {
     office.advance(MONTH_MS);
     let closed = office.month_figures(first);
     assert_eq!(closed.deferred, RollForward { opening: 0, added: 3 * TICKET_NET, released: 3 * TICKET_NET });
-    assert_eq!((closed.takings(), closed.earned()), (3 * TICKET_PRICE + 5_000, 3 * (TICKET_NET + FEE_NET)));
+    assert_eq!((closed.net_receipts(), closed.earned()), (3 * TICKET_PRICE + 5_000, 3 * (TICKET_NET + FEE_NET)));
     office.close_month(office.month_report(first)).unwrap();
 
     office.play_in(second.next());
@@ -127,7 +127,7 @@ fn a_split_order_counts_with_each_payment_method() {
     let mut office = BoxOffice::new();
     office.sell(2, paying(&[(Card, Some(6_001), ""), (Cash, None, "")])).unwrap();
     office.sell(1, all_by(Cash)).unwrap();
-    let report = office.report(GroupBy::Tender);
+    let report = office.report(GroupBy::Method);
     let rows: Vec<_> = report.rows.iter().map(|(key, row)| (key.clone(), row.takings(), row.tickets)).collect();
     assert_eq!(rows, [(RowKey::Method(Cash), 3 * TICKET_PRICE - 6_001, 1), (RowKey::Method(Card), 6_001, 2)]);
     assert_eq!(report.rows.values().map(|row| row.tax).sum::<i64>(), report.total.tax);

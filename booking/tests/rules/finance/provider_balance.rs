@@ -244,7 +244,7 @@ fn lost_dispute_leaves_the_months_takings_and_is_no_refund() {
             shop.refund(order, Some(SHOP), &[], false).unwrap();
         }
         let (_, figures) = month_until(&shop, shop.fixture.now_ms + 1).sections.pop_first().unwrap();
-        assert_eq!((figures.takings(), figures.chargebacks), (0, -total));
+        assert_eq!((figures.net_receipts(), figures.chargebacks), (0, -total));
         assert_eq!((figures.flows[0].paid_out, figures.provider_closing()), (0, 0));
     }
 }

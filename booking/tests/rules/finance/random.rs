@@ -12,7 +12,7 @@ use booking::command::{
 };
 use booking::finance::books::invoices::TaxRounding;
 use booking::finance::books::ledger::{PostingId, PostingKind};
-use booking::finance::books::report::{GroupBy, Section};
+use booking::finance::books::report::GroupBy;
 use booking::finance::books::tenders::Method::{Card, Cash, Gift, Invoice, Transfer};
 use booking::finance::books::tills::Till;
 use booking::finance::gift_vouchers::gift_changes::GiftState;
@@ -34,19 +34,6 @@ use crate::random::env_number;
 use crate::selling::exchanges::valid;
 
 const STEPS: u32 = 520;
-const GROUPINGS: [GroupBy; 11] = [
-    GroupBy::Event,
-    GroupBy::Showtime,
-    GroupBy::Day,
-    GroupBy::Tier,
-    GroupBy::TicketType,
-    GroupBy::Tax,
-    GroupBy::Method,
-    GroupBy::Channel,
-    GroupBy::Person,
-    GroupBy::Voucher,
-    GroupBy::Reason,
-];
 
 struct Evening {
     office: BoxOffice,
@@ -344,7 +331,16 @@ impl Evening {
     /// the step only changed prices and advanced the time.
     fn step(&mut self) -> Option<(&'static str, Result<(), Rejection>)> {
         self.office.clerk = Actor::Key(KeyId(self.rng.choose(&[1, 2])));
-        Some(match self.rng.below(54) {
+        Some(match self.rng.below(56) {
+            54 => {
+                let order = self.office.fixture.state.unpaid_orders(SHOP, OrderId(0)).last()?;
+                ("write-off", self.office.write_off(order, true))
+            }
+            55 => {
+                let state = self.office.fixture.state.clone();
+                let order = self.random_order(|order| state.unpaid_written_off(order.id) > 0)?;
+                ("write-off undone", self.office.write_off(order.id, false))
+            }
             47..=52 => self.exchange()?,
             53 => ("resale", self.resell()?),
             43..=46 => self.change_gift()?,
@@ -435,35 +431,30 @@ impl Evening {
         };
         let for_tickets = orders().filter(|order| order.gift_purchase().is_none() && order.exchange_order.is_none());
         let kept: i64 = for_tickets.map(|order| order.received() - order.refunded_amount()).sum();
+        assert!(kept >= valid().sum());
+        let kept = kept - orders().map(|order| state.unpaid_written_off(order.id)).sum::<i64>();
         let all = orders().flat_map(|order| order.refunds.iter().map(|refund| (order.id, refund)));
         let open = all.filter(|(_, refund)| refund.state != RefundState::Done);
         let rests = state.credits_before(SHOP, CreditId(u128::MAX), true).map(|credit| credit.remainder);
         let refunds: i64 = open.map(|(order, refund)| state.refund_money_amount(order, refund)).chain(rests).sum();
         let gifts: i64 = state.gifts_before(SHOP, GiftId(u128::MAX)).map(|gift| gift.balance).sum();
         let unpaid: i64 = orders().map(|order| state.unpaid(SHOP, order.id)).sum();
-        assert!(state.gifts_before(SHOP, GiftId(u128::MAX)).all(|gift| gift.balance >= 0) && kept >= valid().sum());
+        assert!(state.gifts_before(SHOP, GiftId(u128::MAX)).all(|gift| gift.balance >= 0));
 
         assert!(orders().all(|order| matches!(self.office.balance(order.id), (0, _) | (_, 0))), "two balances");
 
         let money = self.office.report(GroupBy::Event).payments.unwrap_or_default();
         let net: i64 = money.flows.iter().map(|flow| flow.received - flow.paid_out).sum();
-        assert_eq!(net, kept + gifts + refunds - unpaid + money.rounding);
+        assert_eq!(net + money.chargebacks + money.losses, kept + gifts + refunds - unpaid + money.rounding);
         assert_eq!((money.owed.refunds, money.owed.gifts, money.owed.invoices), (refunds, gifts, unpaid));
         let lost = orders().flat_map(|order| state.disputes_of(SHOP, order.id)).map(|dispute| dispute.amount.amount);
         let voided = orders()
             .flat_map(|order| order.refunds.iter().map(|refund| state.refund_charged_back(order.id, refund.id)));
-        assert_eq!(money.chargebacks, voided.sum::<i64>() - lost.sum::<i64>());
-        for by in GROUPINGS {
-            let Section { rows, total, .. } = self.office.report(by);
-            let sums = rows.values().fold((0, 0, 0), |sum, row| {
-                (
-                    sum.0 + row.takings(),
-                    sum.1 + row.tickets - row.returned + row.exchanged_in - row.exchanged_out,
-                    sum.2 + row.tax,
-                )
-            });
-            assert_eq!(sums, (kept, i64::try_from(valid().count()).unwrap(), total.tax), "{by:?}");
-        }
+        assert_eq!(money.losses, lost.sum::<i64>() - voided.sum::<i64>());
+        let total = self.office.report(GroupBy::Event).total;
+        let tickets = total.tickets - total.returned + total.exchanged_in - total.exchanged_out;
+        assert_eq!((total.takings(), tickets), (kept, i64::try_from(valid().count()).unwrap()));
+        self.office.assert_one_calculation();
     }
 
     /// A closing report's VAT covers exactly its takings.
@@ -505,7 +496,7 @@ fn the_books_balance_and_no_report_ever_changes() {
                     "seed {seed}, step {step}"
                 );
                 evening.assert_balanced();
-                let by = evening.rng.choose(&GROUPINGS);
+                let by = evening.rng.choose(&super::one_calculation::GROUPINGS);
                 reports.push((evening.office.fixture.index, by, evening.office.report(by)));
                 // The daily totals are divided by log index too.
                 evening.office.fixture.index += 1_500;

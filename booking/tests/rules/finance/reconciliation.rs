@@ -65,7 +65,7 @@ impl BoxOffice {
     /// A month's takings, its unpaid invoices and its difference from the statements.
     fn bank_figures(&self, month: Month) -> (i64, i64, i64) {
         let figures = self.month_figures(month);
-        (figures.takings(), figures.receivables.closing(), figures.bank_difference().unwrap_or(0))
+        (figures.net_receipts(), figures.receivables.closing(), figures.bank_difference().unwrap_or(0))
     }
 }
 
@@ -274,7 +274,9 @@ impl Model {
             }
         }
         let day_ms = *period_ms.end();
-        office.apply(Command::RecordStatementEnd(RecordStatementEnd { organization: SHOP, day_ms })).unwrap();
+        office
+            .apply(Command::RecordStatementEnd(RecordStatementEnd { organization: SHOP, day_ms, period: Added(None) }))
+            .unwrap();
         self.imported_until_ms = self.imported_until_ms.max(day_ms);
     }
 
@@ -289,10 +291,10 @@ impl Model {
             self.transfers.iter().map(|one| one.amount * (counts(one.id) - one.reversal.map_or(0, counts))).sum()
         };
         let named = figures.details.unwrap().unconfirmed + figures.bank_difference().unwrap();
-        assert_eq!(figures.takings() - named, at_bank(report.checks.statement_until_ms.unwrap_or(0)));
+        assert_eq!(figures.net_receipts() - named, at_bank(report.checks.statement_until_ms.unwrap_or(0)));
         let invoiced: i64 = figures.tickets.iter().chain(&figures.fees).map(|sum| sum.gross).sum();
-        assert_eq!(figures.receivables.closing() - figures.receivables.opening, invoiced - figures.takings());
-        let agrees = figures.takings() == at_bank(u64::MAX);
+        assert_eq!(figures.receivables.closing() - figures.receivables.opening, invoiced - figures.net_receipts());
+        let agrees = figures.net_receipts() == at_bank(u64::MAX);
         self.office.close_month(report).unwrap();
         assert_eq!(invariants::check(&self.office.fixture.state), Vec::<String>::new());
         agrees

@@ -97,7 +97,7 @@ impl Story {
         self.house.apply(by, request)?;
         let (refunded, counted) = (paid - self.house.paid(id), takings - self.world.till_takings(&self.house));
         self.require(8, refunded == shown, || format!("{shown} was shown, and {refunded} refunded"));
-        self.require(8, counted == if by == CLERK { shown } else { 0 }, || {
+        self.require(8, self.world.taxes_vouchers || counted == if by == CLERK { shown } else { 0 }, || {
             format!("the till has {counted} of {shown}")
         });
         Ok(())

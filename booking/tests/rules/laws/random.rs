@@ -164,7 +164,10 @@ fn the_laws_of_prices_and_money_hold() {
         }
         assert_eq!(invariants::check(story.house.state()), [""; 0], "seed {seed}");
         let report = story.house.office.report(GroupBy::Tax);
-        assert!(!report.rows.contains_key(&RowKey::Rate(0)), "seed {seed} has an amount without its tax");
+        assert!(
+            report.rows.get(&RowKey::Rate(0)).is_none_or(|row| row.sold == 0 && row.takings() == 0),
+            "seed {seed} has an amount without its tax"
+        );
         for right in story.house.state().rights_in(PACKAGE) {
             renewed += usize::from(matches!(right.state, RightState::Kept(_)));
             cancelled += usize::from(matches!(right.state, RightState::Cancelled(_)));

@@ -79,7 +79,8 @@ fn balance(state: &State, order: &Order, has_dispute: bool) -> Balance {
     let mut balance = state.balance(order);
     balance.owed_to_buyer += take(&mut balance.refunded);
     if has_dispute {
-        balance.owed_to_buyer += take(&mut balance.credited) - take(&mut balance.open_chargeback);
+        balance.owed_to_buyer +=
+            take(&mut balance.credited) - take(&mut balance.open_chargeback) - take(&mut balance.lost_donations);
     }
     balance
 }

@@ -156,7 +156,7 @@ impl Story {
         house.add_code("FIXED", each(Discount::Fixed(euros(FIXED_PRICE))), |code| code.max_uses_per_buyer = Some(1));
         house.add_code("CLUB", None, |code| code.unlocks = true);
         let (cancelled, bookings, tickets, charges, requested, broken) = Default::default();
-        let world = World::new(&mut house);
+        let world = World::new(&mut house, has_baskets && included);
         if house.has_terms() {
             house.add_package(&tariff);
         }

@@ -60,13 +60,18 @@ pub(super) struct World {
     till: TillId,
     closed_tills: Vec<Arc<Till>>,
     seen_index: u64,
+    /// Then a till's VAT also covers the vouchers that it has sold and taken.
+    pub(super) taxes_vouchers: bool,
 }
 
 impl World {
-    pub(super) fn new(house: &mut House) -> Self {
+    pub(super) fn new(house: &mut House, taxes_vouchers: bool) -> Self {
+        if taxes_vouchers {
+            house.office.tax_gifts_at(Some(700));
+        }
         house.office.set_invoicing(TaxRounding::PerTicket);
         house.office.sell_gift("PRESENT", PRESENT, all_by(Method::Cash)).unwrap();
-        Self { till: house.office.open_till("Desk", FLOAT, 1).unwrap().id, ..Self::default() }
+        Self { till: house.office.open_till("Desk", FLOAT, 1).unwrap().id, taxes_vouchers, ..Self::default() }
     }
 
     pub(super) fn cash_up(&mut self, house: &mut House) {
@@ -196,6 +201,7 @@ impl Story {
         let flows: Vec<_> = world.flows_of(order.id).collect();
         let has = world.money_kept(order) + flows.iter().map(|(_, flow)| flow.paid).sum::<i64>();
         let short = self.house.paid(order.id) + on_its_way - has - state.unpaid(order.organization, order.id);
+        let given = if self.house.has_terms() { worth(order, ItemKind::Donation) } else { 0 };
         let spendable = flows.iter().map(|(gift, flow)| flow.credit.min(state.available_gift_balance(*gift)));
         let (spendable, credit) = (spendable.sum::<i64>(), flows.iter().map(|(_, flow)| flow.credit).sum::<i64>());
         let is_all_at_risk = world.in_disputes(order.id, DisputeState::NeedsResponse) >= credit;
@@ -207,7 +213,7 @@ impl Story {
         let more_money = in_money - for_gift > self.world.in_money.insert(order.id, in_money).unwrap_or(0);
 
         self.require(7, short >= 0, || format!("the house keeps {} that nobody is owed", -short));
-        self.require(7, short <= 0 || spendable + waits_for_staff == 0, || {
+        self.require(7, short <= given || spendable + waits_for_staff == 0, || {
             format!("the house is {short} short, and gives back {spendable} as credit and {waits_for_staff} by staff")
         });
         self.require(7, !(is_all_at_risk && only_own_credit) || spendable == 0, || {
@@ -280,7 +286,7 @@ impl Story {
             ("paid out", balance.paid_out, world.paid_out.get(&order.id).copied().unwrap_or(0)),
             (
                 "held",
-                costs + balance.owed_to_buyer - balance.owed_by_buyer(),
+                costs + balance.owed_to_buyer - balance.owed_by_buyer() - balance.not_owed(),
                 world.money_kept(order) + world.flows_of(order.id).map(|(_, flow)| flow.paid).sum::<i64>(),
             ),
         ];
@@ -309,7 +315,7 @@ impl Story {
             .map(|kind| orders.iter().map(|order| worth(order, kind)).sum::<i64>());
         let costs = orders.iter().map(|order| self.house.paid(order.id)).sum::<i64>() - donations - gifts;
         let state = self.house.state();
-        let charged_back = |order: &Order| worth(order, ItemKind::Donation).min(state.balance(order).open_chargeback);
+        let charged_back = |order: &Order| worth(order, ItemKind::Donation).min(state.open_chargeback(order.id));
         let given = donations - orders.iter().map(|order| charged_back(order)).sum::<i64>();
         let months = [Month(office.this_month().0 - 1), office.this_month()].map(|month| office.month_figures(month));
         let sales = months
@@ -322,19 +328,21 @@ impl Story {
         let reported = office.report(GroupBy::Event).payments.unwrap();
         let received: i64 = reported.flows.iter().map(|flow| flow.received - flow.paid_out).sum();
         let mut views = vec![
-            ("the report's money", received + reported.chargebacks, money),
+            ("the report's money", received + reported.chargebacks, money - opening),
             ("reported", office.report(GroupBy::Event).total.takings(), costs),
             ("the month's sales", sales.map(|sum| sum.gross).sum(), costs - opening),
-            ("the month's money", months.iter().map(MonthFigures::takings).sum(), money - given - opening),
+            ("the month's money", months.iter().map(MonthFigures::net_receipts).sum(), money - given - opening),
             ("the month's donations", months.iter().filter_map(|month| *month.donations).sum(), given),
             ("given", orders.iter().flat_map(|order| state.donated(order)).map(|(_, amount)| amount).sum(), given),
-            ("reported donations", office.report(GroupBy::Event).total.donations, donations),
+            ("reported donations", office.report(GroupBy::Event).total.donations, given),
         ];
+        views.extend(office.views_of_the_books());
         for closed in &world.closed_tills {
             let (till, totals) = (self.house.state().till(closed.id).unwrap(), &closed.totals);
             let flows = totals.flows.iter().map(|flow| flow.received - flow.paid_out).sum::<i64>()
                 - totals.donations.unwrap_or(0);
-            views.push(("a till's takings", totals.taxes.iter().map(|sum| sum.gross).sum(), flows));
+            let taxed = totals.taxes.iter().map(|sum| sum.gross).sum();
+            views.extend((!world.taxes_vouchers).then_some(("a till's takings", taxed, flows)));
             views.push(("changes to a closed till", i64::from(till != closed), 0));
         }
         self.require_equal(&views);

@@ -359,6 +359,6 @@ fn a_later_refund_is_reported_under_every_method_that_paid() {
     let first = office.sell(1, all_by(Card)).unwrap();
     let order = office.exchange_at_desk(first.id, FRIDAY, staff_terms(), Pay::Cash);
     office.refund(&order, &[1], false).unwrap();
-    let rows = office.report(GroupBy::Tender).rows;
+    let rows = office.report(GroupBy::Method).rows;
     assert_eq!([Card, Cash].map(|method| rows[&RowKey::Method(method)].takings()), [0, 0]);
 }

@@ -245,7 +245,7 @@ fn imported_tickets_are_an_opening_balance_without_vat_or_revenue() {
             .state
             .month_report(SHOP, MonthPeriod { month: Month(1), zone: "UTC".into(), starts_at_ms: 0, ends_at_ms });
         let figures = report.sections.values().next().unwrap();
-        assert_eq!([figures.tax(), figures.earned(), figures.takings(), figures.deferred.closing()], [0; 4]);
+        assert_eq!([figures.tax(), figures.earned(), figures.net_receipts(), figures.deferred.closing()], [0; 4]);
         assert_eq!((figures.details.unwrap().imported, report.checks.unbalanced), (8_000, 0));
     }
 }

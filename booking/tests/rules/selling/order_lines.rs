@@ -224,7 +224,7 @@ fn each_kind_has_its_own_place_in_the_books() {
     assert_eq!(office.report(GroupBy::TicketType).rows[&RowKey::Name("Roof".into())].donations, 500);
     let month = office.month_figures(office.this_month());
     assert_eq!((month.extras(), *month.donations, month.gifts.closing()), (&[wine][..], Some(500), 2_000));
-    assert_eq!((month.takings(), month.deferred.added), (FULL_BASKET - 500, 2 * (4_500 - 294) + 1_000));
+    assert_eq!((month.net_receipts(), month.deferred.added), (FULL_BASKET - 500, 2 * (4_500 - 294) + 1_000));
     let totals = office.fixture.state.till(till).unwrap().totals.clone();
     assert_eq!((totals.taxes.last(), *totals.donations, totals.gifts_sold), (Some(&wine), Some(500), 2_000));
     let receipt = &office.fixture.state.order_receipts(&order)[0];
@@ -412,7 +412,7 @@ fn a_donation_that_is_charged_back_was_not_given() {
     let order = office.buy_basket(0, NewLines { currency: Some(euros(0).currency), ..giving(20_000) });
     let given = |office: &BoxOffice| {
         let month = office.month_figures(office.this_month());
-        (office.fixture.state.donated(&office.latest(order.id)), month.donations.unwrap_or(0), month.takings())
+        (office.fixture.state.donated(&office.latest(order.id)), month.donations.unwrap_or(0), month.net_receipts())
     };
     office.dispute(order.id, 20_000, DisputeState::Lost);
     assert_eq!(given(&office), (vec![], 0, 0));
@@ -421,6 +421,23 @@ fn a_donation_that_is_charged_back_was_not_given() {
     office.dispute(order.id, 20_000, DisputeState::Lost);
     office.refund_line(order.id, 0, None).unwrap();
     assert_eq!((given(&office).0, given(&office).1), (vec![], 0));
+}
+
+#[test]
+fn a_donation_that_is_charged_back_is_not_owed_and_is_in_no_report() {
+    let mut office = BoxOffice::with_bar();
+    let [order, _] = [0; 2].map(|_| office.buy_basket(1, giving(2_000)));
+    office.dispute(order.id, TICKET_PRICE + 2_000, DisputeState::Lost);
+    let owed = |office: &BoxOffice| {
+        office.assert_one_calculation();
+        assert_eq!(office.report(GroupBy::Event).total.donations, 2_000);
+        let balance = office.order_balance(order.id);
+        (balance.owed_by_buyer(), balance.owed_to_buyer, balance.lost_donations)
+    };
+    assert_eq!(owed(&office), (TICKET_PRICE, 0, 2_000));
+    office.refund(&order, &[0], false).unwrap();
+    assert_eq!(owed(&office), (0, 0, 2_000));
+    assert_eq!(office.pay_invoice(order.id, all_by(Method::Cash)), Err(Conflict::NothingUnpaid.into()));
 }
 
 #[test]

@@ -2,13 +2,14 @@
 //! Stripe's URL always comes from the node's configuration.
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use api::Tokens;
 use api::payments::{
     AccountStatus, Gateway, Keys, ProviderEvent, ProviderFuture, RawWebhook, ServiceError, TestStep, WebhookError,
 };
-use booking::finance::merchants::{self, AccountId};
+use booking::finance::merchants;
 use booking::finance::money::Money;
 use client::Address;
 use effects::pacing::Rates;
@@ -25,8 +26,15 @@ use crate::payments::error::InvalidStripeKey;
 /// its account's calls.
 const CACHED_CLIENTS_MAX: usize = 64;
 
-/// Clients of recently used accounts, each with the API key that it was created with.
-type ClientCache = Mutex<BTreeMap<AccountId, (String, Arc<Stripe>)>>;
+/// The clients of recently used accounts, by their API keys.
+#[derive(Default)]
+pub(in crate::payments) struct ClientCache(Mutex<BTreeMap<String, Arc<Stripe>>>);
+
+impl fmt::Debug for ClientCache {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("ClientCache")
+    }
+}
 
 #[derive(Debug)]
 pub(crate) struct Accounts {
@@ -34,6 +42,7 @@ pub(crate) struct Accounts {
     pub(in crate::payments) home: String,
     pub(in crate::payments) least_amount: Vec<Money>,
     pub(in crate::payments) live_rates: Rates,
+    pub(in crate::payments) clients: ClientCache,
 }
 
 impl Accounts {
@@ -43,12 +52,12 @@ impl Accounts {
 
     /// Runs payment tasks at these accounts whenever this node is the leader.
     pub(crate) async fn run(self: Arc<Self>, cluster: Cluster, tokens: Arc<Tokens>) {
-        let (cache, policy) = (ClientCache::default(), RetryPolicy::paced(self.live_rates));
+        let policy = RetryPolicy::paced(self.live_rates);
         let replica = cluster.clone();
         let open = Arc::new(move |id| {
             let keys = api::stripe_keys(&replica.state(), &tokens, id);
             let keys = keys.ok_or("the Stripe keys cannot be read: an owner must save them again")?;
-            self.open_cached(&cache, id, keys.key)
+            self.open_cached(&keys.key)
         });
         let open_for_tasks = open.clone();
         let payees = Payees::Own(Box::new(move |id| open_for_tasks(id)));
@@ -58,16 +67,16 @@ impl Accounts {
         );
     }
 
-    fn open_cached(&self, cache: &ClientCache, id: AccountId, key: String) -> Result<Arc<Stripe>, OpenAccountError> {
-        let mut cache = cache.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((_, stripe)) = cache.get(&id).filter(|(cached_key, _)| *cached_key == key) {
+    fn open_cached(&self, key: &str) -> Result<Arc<Stripe>, OpenAccountError> {
+        let mut cache = self.clients.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(stripe) = cache.get(key) {
             return Ok(stripe.clone());
         }
         if cache.len() >= CACHED_CLIENTS_MAX {
-            cache.retain(|_, (_, stripe)| Arc::strong_count(stripe) > 1);
+            cache.retain(|_, stripe| Arc::strong_count(stripe) > 1);
         }
-        let stripe = Arc::new(self.open(&key)?);
-        cache.insert(id, (key, stripe.clone()));
+        let stripe = Arc::new(self.open(key)?);
+        cache.insert(key.to_owned(), stripe.clone());
         Ok(stripe)
     }
 }
@@ -105,7 +114,7 @@ impl Gateway for Accounts {
     }
 
     fn parse_webhook(&self, keys: &Keys, call: &RawWebhook<'_>) -> Result<ProviderEvent, WebhookError> {
-        let webhooks = self.open(&keys.key).ok().and_then(|to| WebhookParser::new(&keys.webhook_secret, Arc::new(to)));
+        let webhooks = self.open_cached(&keys.key).ok().and_then(|to| WebhookParser::new(&keys.webhook_secret, to));
         webhooks.ok_or(WebhookError::Signature("the webhook secret must be saved again"))?.verify_and_parse(call)
     }
 

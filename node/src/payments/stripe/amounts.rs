@@ -40,6 +40,10 @@ fn convert(amount: i64, from: i64, to: i64) -> Option<i64> {
 }
 
 pub(super) fn to_stripe(money: Money) -> Result<i64, AmountError> {
+    let has_three_decimals = matches!(money.currency.to_string().as_str(), "BHD" | "JOD" | "KWD" | "OMR" | "TND");
+    if has_three_decimals && money.amount % 10 != 0 {
+        return Err(AmountError::ThirdDecimal(money.currency));
+    }
     let (ours, theirs) = ratio(money.currency)?;
     convert(money.amount, ours, theirs).ok_or(AmountError::NotWhole(money.currency))
 }
@@ -79,6 +83,7 @@ mod tests {
     #[test]
     fn nothing_is_rounded_or_guessed() {
         assert!(to_stripe(money("500.20 MGA")).is_err());
+        assert!(to_stripe(money("5.125 KWD")).is_err());
         assert!(to_stripe(money("500 UGX")).is_err());
         assert!(to_stripe(Money { amount: i64::MAX, ..money("1 ISK") }).is_err());
         assert!(from_stripe(50_050, "isk").is_err());

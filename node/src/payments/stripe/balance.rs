@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use booking::command::{BalanceEntry, BalanceEntryKind, ImportBalance};
-use booking::finance::merchants::AccountId;
+use booking::finance::merchants::{AccountId, Mode};
 use booking::finance::money::{Currency, Money};
 use booking::ids::OrderId;
 use booking::selling::orders::{Order, order_ids_minted};
@@ -54,7 +54,9 @@ pub(super) async fn run(cluster: &Cluster, open: impl Fn(AccountId) -> Result<Ar
         // A copy, because finding an account's first order takes too long to hold the lock.
         let state = State::clone(&cluster.state());
         let mut starts = Vec::new();
-        for id in state.merchant_accounts().map(|(id, _)| id).collect::<Vec<_>>() {
+        // A test account's fees and payouts are no money.
+        let live = state.merchant_accounts().filter(|(_, account)| account.mode == Mode::Live);
+        for id in live.map(|(id, _)| id).collect::<Vec<_>>() {
             starts.extend(start_ms(&state, id, &mut first_orders).await.map(|from_ms| (id, from_ms)));
         }
         drop(state);

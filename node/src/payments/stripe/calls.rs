@@ -74,6 +74,12 @@ impl StripeResponse {
         self.status == 403 && serde_json::from_slice::<Value>(&self.body).is_ok_and(|body| body.get("error").is_some())
     }
 
+    /// Stripe also answers with 429 when another call holds the lock on an object.
+    fn is_rate_limited(&self) -> bool {
+        let is_lock_timeout = |body: Value| body.pointer("/error/code").is_some_and(|code| code == "lock_timeout");
+        self.status == 429 && !serde_json::from_slice(&self.body).is_ok_and(is_lock_timeout)
+    }
+
     /// The parameter that Stripe has found invalid, if it names one.
     pub(super) fn refused_parameter(&self) -> Option<String> {
         let error: Value = serde_json::from_slice(&self.body).ok().filter(|_| self.status == 400)?;
@@ -165,7 +171,7 @@ impl StripeHttpClient {
             is_first = false;
             self.pacer.wait(&endpoint, priority).await?;
         };
-        if stripe_response.status == 429 && self.pacer.rate_limited() {
+        if stripe_response.is_rate_limited() && self.pacer.rate_limited() {
             tracing::warn!(endpoint, "Stripe limits the rate of calls; polling pauses");
         }
         self.connections.release(connection);
@@ -193,6 +199,12 @@ mod tests {
         assert!(!is_refused(error_response(400, "idempotency_error", "")));
         assert!(!is_refused(error_response(400, "invalid_request_error", "rate_limit")));
         assert!(!is_refused(StripeResponse { status: 404, replayed: false, body: b"<html>".to_vec() }));
+    }
+
+    #[test]
+    fn a_lock_timeout_is_no_rate_limit() {
+        let is_limited = |code| error_response(429, "invalid_request_error", code).is_rate_limited();
+        assert_eq!(["rate_limit", "lock_timeout"].map(is_limited), [true, false]);
     }
 
     #[test]

@@ -1,16 +1,20 @@
 //! Creates sessions, payment intents and refunds, each exactly once. Stripe stores the first response to an idempotency
 //! key for a day, even a server error, so each of them needs a safe way past a key that is spent.
 
+use std::sync::PoisonError;
 use std::time::Duration;
 
 use effects::{CallError, NewIntent, NewRefund, ProviderRefund};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
+use tokio::time::Instant;
 
 use super::calls::{StripeResponse, unreadable};
+use super::methods::Methods;
 use super::objects::{self, PaymentSnapshot, text};
 use super::requests::{self, SessionOptions};
 use super::{Stripe, read_refund};
+use crate::payments::wire_format;
 
 /// How many idempotency keys are tried for one session, and for one attempt at a refund. A retry of the task spends at
 /// most one, so those for a refund last for more than half an hour of server errors.
@@ -21,20 +25,30 @@ const REFUND_LISTING_DELAY: Duration = Duration::from_secs(1);
 /// How far Stripe's clock may be behind the cluster's.
 const CLOCK_SKEW_S: u64 = 600;
 
+/// After this long, the methods that Stripe has refused are tried again.
+const REFUSALS_KEPT: Duration = Duration::from_hours(1);
+
 const NO_PERMISSION: &str = "the secret key has no permission to write Checkout Sessions";
 
 impl Stripe {
-    /// If Stripe objects to the e-mail address or to the list of methods, the session is created without it: neither is
-    /// worth a lost sale.
+    /// If Stripe objects to the e-mail address or to a method, the session is created without it: neither is worth a lost
+    /// sale.
     pub(super) async fn create_session(&self, new: &NewIntent) -> Result<PaymentSnapshot, CallError> {
-        let mut options = SessionOptions::ALL;
+        let offered = || self.offered.lock().unwrap_or_else(PoisonError::into_inner);
+        let recent = offered().filter(|(_, since)| since.elapsed() < REFUSALS_KEPT);
+        let (methods, since) = recent.unwrap_or_else(|| (Methods::ALL, Instant::now()));
+        let mut options = SessionOptions::with(methods);
         loop {
             let response = self.post_session(new, &requests::session(new, &self.home, options)?).await?;
             let parameter = response.refused_parameter().unwrap_or_default();
-            match options.without(&parameter) {
+            match options.without(&parameter, &wire_format::error(&response.body)) {
                 Some(fewer) => options = fewer,
                 None if response.is_forbidden() => return Err(CallError::Refused(NO_PERMISSION.to_owned())),
-                None => return objects::session(&response.json()?).map_err(unreadable),
+                None => {
+                    let session = objects::session(&response.json()?).map_err(unreadable)?;
+                    *offered() = Some((options.methods, since));
+                    return Ok(session);
+                }
             }
             tracing::warn!(order = %new.order, parameter, "Stripe refused a parameter of a session; leaving it out");
         }

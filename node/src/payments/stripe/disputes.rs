@@ -1,19 +1,20 @@
-//! Converts Stripe's disputes into reports about an order. A dispute does not name the order, so its payment is looked
-//! up at Stripe.
+//! Converts Stripe's disputes, and the refunds that staff make in its Dashboard, into reports about an order. Neither
+//! names the order, so their payment is looked up at Stripe.
 
 use std::sync::Arc;
 
 use api::payments::{Lookup, ProviderEvent, ServiceError};
 use booking::Command;
 use booking::command::ReportDispute;
-use booking::finance::merchants::disputes::{Dispute, DisputeState};
-use effects::CallError;
+use booking::finance::merchants::disputes::{DASHBOARD_REFUND, Dispute, DisputeState};
+use effects::{CallError, RefundStatus};
 use serde::Deserialize;
 use serde_json::Value;
 
 use super::objects::{self, text};
 use super::{LOOKUP_TIMEOUT, Stripe, amounts, path_segment};
 use crate::payments::error::ParseError;
+use crate::payments::wire_format;
 
 /// A dispute usually takes up to three months, and an appeal longer.
 const DISPUTE_LASTS_S: u64 = 365 * 86_400;
@@ -45,7 +46,35 @@ fn time_ms(value: &Value, pointer: &str) -> Option<u64> {
     value.pointer(pointer)?.as_u64().map(|seconds| seconds.saturating_mul(1_000))
 }
 
-fn parse_dispute(object: &Value, as_of_ms: u64) -> Result<Dispute, ParseError> {
+pub(super) fn parse_refund(object: &Value, as_of_ms: u64) -> Result<Dispute, ParseError> {
+    let refund = wire_format::refund(object.to_string().as_bytes())?;
+    let amount = object.get("amount").and_then(Value::as_i64).ok_or(ParseError::MissingField("amount"))?;
+    Ok(Dispute {
+        reference: refund.id,
+        state: if matches!(refund.status, RefundStatus::Failed(_)) { DisputeState::Won } else { DisputeState::Lost },
+        amount: amounts::from_stripe(amount, text(object, "/currency").unwrap_or_default())?,
+        reason: DASHBOARD_REFUND.into(),
+        opened_at_ms: time_ms(object, "/created").unwrap_or(as_of_ms),
+        respond_by_ms: None,
+        as_of_ms,
+    })
+}
+
+/// `None` unless the payment was captured for an order: Stripe may list the release of an authorization as a refund.
+pub(super) fn report(payment: &Value, dispute: Dispute) -> Option<ReportDispute> {
+    let was_captured = payment.get("amount_received").and_then(Value::as_i64).is_some_and(|amount| amount > 0);
+    let (organization, order) =
+        objects::order_of(payment).filter(|_| was_captured || !dispute.is_dashboard_refund())?;
+    Some(ReportDispute { organization, order, dispute })
+}
+
+/// The time of what is read now. An event of the same second must count as the newer one, and Stripe dates events by
+/// the second.
+pub(super) fn read_at_ms() -> u64 {
+    (client::now_ms() / 1_000).saturating_sub(1) * 1_000 + 1
+}
+
+pub(super) fn parse_dispute(object: &Value, as_of_ms: u64) -> Result<Dispute, ParseError> {
     let form = DisputeJson::deserialize(object)?;
     Ok(Dispute {
         reference: form.id,
@@ -68,13 +97,12 @@ fn parse_dispute(object: &Value, as_of_ms: u64) -> Result<Dispute, ParseError> {
 impl Stripe {
     /// The present state of the disputes that may have changed since a time. Stripe sends no webhook a second time.
     pub(super) async fn disputes_open_since(&self, since_ms: u64) -> Result<Vec<ReportDispute>, CallError> {
-        // An event of the same second must count as the newer one, and Stripe dates events by the second.
-        let (as_of_ms, mut reports) = ((client::now_ms() / 1_000).saturating_sub(1) * 1_000 + 1, Vec::new());
+        let (as_of_ms, mut reports) = (read_at_ms(), Vec::new());
         let from_s = (since_ms / 1_000).saturating_sub(DISPUTE_LASTS_S);
         let list = format!("/v1/disputes?expand%5B0%5D=data.payment_intent&created%5Bgte%5D={from_s}&");
         self.for_each_object(&list, |object| {
-            if let Some((organization, order)) = object.get("payment_intent").and_then(objects::order_of) {
-                reports.push(ReportDispute { organization, order, dispute: parse_dispute(object, as_of_ms)? });
+            if let Some(payment) = object.get("payment_intent").filter(|one| objects::order_of(one).is_some()) {
+                reports.extend(report(payment, parse_dispute(object, as_of_ms)?));
             }
             Ok(())
         })
@@ -83,11 +111,16 @@ impl Stripe {
     }
 }
 
-pub(super) fn parse_event(stripe: Arc<Stripe>, event: &Value, object: &Value) -> Result<ProviderEvent, ParseError> {
+pub(super) fn parse_event(
+    stripe: Arc<Stripe>,
+    event: &Value,
+    object: &Value,
+    parse: fn(&Value, u64) -> Result<Dispute, ParseError>,
+) -> Result<ProviderEvent, ParseError> {
     // Usher makes no charge without a payment intent, so a dispute without one is not about an order.
     let Some(payment) = text(object, "/payment_intent") else { return Ok(ProviderEvent::Ignored) };
     let path = format!("/v1/payment_intents/{}", path_segment(payment).map_err(ParseError::InvalidId)?);
-    let dispute = parse_dispute(object, time_ms(event, "/created").ok_or(ParseError::NoEventTime)?)?;
+    let dispute = parse(object, time_ms(event, "/created").ok_or(ParseError::NoEventTime)?)?;
     Ok(ProviderEvent::Lookup(Lookup(Box::pin(async move {
         let payment = match tokio::time::timeout(LOOKUP_TIMEOUT, stripe.calls.get(&path)).await {
             Ok(Ok(payment)) => payment,
@@ -95,10 +128,10 @@ pub(super) fn parse_event(stripe: Arc<Stripe>, event: &Value, object: &Value) ->
             Ok(Err(CallError::Transient(why) | CallError::Busy(why))) => return Err(ServiceError::Unreachable(why)),
             Err(_) => return Err(ServiceError::Unreachable("Stripe did not answer in time".to_owned())),
         };
-        Ok(objects::order_of(&payment).map(|(organization, order)| {
-            tracing::warn!(%order, dispute = %dispute.reference, state = ?dispute.state, "a payment is disputed");
-            let report = ReportDispute { organization, order, dispute };
-            (organization, Box::new(Command::ReportDispute(Box::new(report))))
+        Ok(report(&payment, dispute).map(|report| {
+            let Dispute { reference, state, reason, .. } = &report.dispute;
+            tracing::warn!(order = %report.order, dispute = %reference, ?state, %reason, "a payment is disputed");
+            (report.organization, Box::new(Command::ReportDispute(Box::new(report))))
         }))
     }))))
 }

@@ -34,6 +34,7 @@ pub(crate) mod trial;
 pub(super) mod webhooks;
 
 use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use booking::ids::{OrderId, PaymentId, RefundId};
@@ -41,6 +42,7 @@ use client::{Address, Method, items};
 use effects::pacing::{Priority, Rates};
 use effects::{Activity, CallError, Intent, IntentStatus, NewIntent, NewRefund, Provider, ProviderRefund};
 use serde_json::Value;
+use tokio::time::Instant;
 
 use super::error::{InvalidStripeKey, ParseError};
 use super::http::path_segment;
@@ -70,6 +72,8 @@ pub(crate) struct Stripe {
     pub(crate) mode: Mode,
     /// Where buyers return if their order has no `return_url`.
     home: String,
+    /// The methods that the last session offered, and since when Stripe has refused the others.
+    offered: Mutex<Option<(methods::Methods, Instant)>>,
 }
 
 /// One page of a list, newest first.
@@ -108,7 +112,8 @@ impl Stripe {
 
     pub(crate) fn with_rates(address: Address, key: &str, home: &str, live: Rates) -> Result<Self, InvalidStripeKey> {
         let mode = Mode::from_key(key)?;
-        Ok(Self { mode, calls: StripeHttpClient::new(address, key, mode.rates(live))?, home: format!("{home}/") })
+        let calls = StripeHttpClient::new(address, key, mode.rates(live))?;
+        Ok(Self { mode, calls, home: format!("{home}/"), offered: Mutex::default() })
     }
 
     /// Fails with `Refused` if the API key is wrong, or has no permission to read the account.
@@ -255,6 +260,11 @@ impl Provider for Stripe {
         self.find_account_problem().await
     }
 
+    fn refused_methods(&self) -> Option<Vec<Box<str>>> {
+        let (offered, _) = (*self.offered.lock().unwrap_or_else(PoisonError::into_inner))?;
+        Some(offered.left_out().map(Box::from).collect())
+    }
+
     async fn capture(&self, intent: &str, _: PaymentId) -> Result<Intent, CallError> {
         let current = self.fetch_payment(intent, Priority::Capture).await?;
         match (current.intent.status, current.payment_intent) {
@@ -334,14 +344,20 @@ impl Provider for Stripe {
         })
         .await?;
         let may_fail_from_s = (since_ms / 1_000).saturating_sub(REFUND_MAY_FAIL_S);
-        self.for_each_object(&format!("/v1/refunds?created%5Bgte%5D={may_fail_from_s}&"), |object| {
-            activity.refunds.extend(metadata::made_refund(object, amount(object, "amount")?, since_ms)?);
+        let refunds = format!("/v1/refunds?expand%5B0%5D=data.payment_intent&created%5Bgte%5D={may_fail_from_s}&");
+        let read_at_ms = disputes::read_at_ms();
+        self.for_each_object(&refunds, |object| {
+            if objects::order_of(object).is_some() {
+                activity.refunds.extend(metadata::made_refund(object, amount(object, "amount")?, since_ms)?);
+            } else if let Some(payment) = object.get("payment_intent").filter(|one| objects::order_of(one).is_some()) {
+                activity.disputes.extend(disputes::report(payment, disputes::parse_refund(object, read_at_ms)?));
+            }
             Ok(())
         })
         .await?;
         activity.refunds.reverse();
         match self.disputes_open_since(since_ms).await {
-            Ok(disputes) => activity.disputes = disputes,
+            Ok(disputes) => activity.disputes.extend(disputes),
             Err(error) => activity.dispute_error = Some(error),
         }
         Ok(activity)

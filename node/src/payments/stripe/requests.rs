@@ -6,7 +6,8 @@ use std::fmt::Display;
 use client::percent_encode;
 use effects::{NewIntent, NewRefund};
 
-use super::{amounts, methods};
+use super::amounts;
+use super::methods::{self, Methods};
 use crate::payments::error::RequestError;
 use crate::payments::metadata;
 
@@ -58,18 +59,21 @@ fn with_status(url: &str, status: &str) -> String {
 pub(super) struct SessionOptions {
     /// The buyer's e-mail address and language.
     buyer: bool,
-    /// Payment methods other than cards.
-    other_methods: bool,
+    pub(super) methods: Methods,
 }
 
 impl SessionOptions {
-    pub(super) const ALL: Self = Self { buyer: true, other_methods: true };
+    pub(super) const fn with(methods: Methods) -> Self {
+        Self { buyer: true, methods }
+    }
 
     /// These options without the one that `parameter` belongs to; `None` if it belongs to none of them.
-    pub(super) fn without(self, parameter: &str) -> Option<Self> {
+    pub(super) fn without(self, parameter: &str, message: &str) -> Option<Self> {
         let fewer = match parameter.split('[').next()? {
             "customer_email" | "locale" => Self { buyer: false, ..self },
-            "allowed_payment_method_types" | "payment_method_options" => Self { other_methods: false, ..self },
+            "allowed_payment_method_types" | "payment_method_options" => {
+                Self { methods: self.methods.without_refused(parameter, message), ..self }
+            }
             _ => self,
         };
         (fewer != self).then_some(fewer)
@@ -97,12 +101,10 @@ pub(super) fn session(new: &NewIntent, home: &str, options: SessionOptions) -> R
         .with_reference("payment_intent_data[metadata]", new)
         .with_ids("metadata", new);
     // Manual capture is set for each method, because setting it for the payment would hide all that lack it.
-    let is_offered = |method: &&str| options.other_methods || *method == "card";
-    for method in methods::AUTHORISED_FIRST.into_iter().filter(is_offered) {
+    for method in options.methods.names().filter(|method| methods::AUTHORISED_FIRST.contains(method)) {
         form = form.with(&format!("payment_method_options[{method}][capture_method]"), "manual");
     }
-    let all = methods::AUTHORISED_FIRST.into_iter().chain(methods::CAPTURED_AT_ONCE.split(' '));
-    for (index, method) in all.filter(is_offered).enumerate() {
+    for (index, method) in options.methods.names().enumerate() {
         form = form.with(&format!("allowed_payment_method_types[{index}]"), method);
     }
     let locale = new.buyer.language.as_deref().and_then(methods::locale);
@@ -170,7 +172,7 @@ mod tests {
 
     #[test]
     fn a_title_cannot_add_parameters() {
-        let body = session(&new("Ä &mode=setup+"), "https://t.example/", SessionOptions::ALL).unwrap();
+        let body = session(&new("Ä &mode=setup+"), "https://t.example/", SessionOptions::with(Methods::ALL)).unwrap();
         let pairs: Vec<&str> = body.split('&').collect();
         assert!(pairs.contains(&"line_items[0][price_data][product_data][name]=%C3%84%20%26mode%3Dsetup%2B"), "{body}");
         assert!(pairs.contains(&"payment_intent_data[metadata][places]=A%201"), "{body}");
@@ -180,7 +182,7 @@ mod tests {
 
     #[test]
     fn return_url_and_description_have_defaults() {
-        let body = session(&new(" "), "https://t.example/", SessionOptions::ALL).unwrap();
+        let body = session(&new(" "), "https://t.example/", SessionOptions::with(Methods::ALL)).unwrap();
         assert!(body.contains("&success_url=https%3A%2F%2Ft.example%2F%3Fredirect_status%3Dsucceeded&"), "{body}");
         assert!(body.contains("[name]=Tickets&"), "{body}");
     }

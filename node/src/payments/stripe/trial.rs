@@ -10,6 +10,7 @@ use booking::ids::{OrderId, OrganizationId, PaymentId, RefundId};
 use effects::{BuyerHints, CallError, Intent, IntentStatus, NewIntent, NewRefund, Provider, RefundStatus};
 use tokio::time::Instant;
 
+use super::calls::WRONG_KEY;
 use super::{Mode, Stripe};
 
 /// The time limit for all unattended steps together. It must fit into an API request, which may take a minute.
@@ -25,15 +26,17 @@ pub(crate) enum Step {
     Release,
     Decline,
     Refund,
+    Methods,
 }
 
 impl Step {
     /// Each step with its name in the API and its description.
-    pub(crate) const ALL: [(Self, &'static str, &'static str); 4] = [
+    pub(crate) const ALL: [(Self, &'static str, &'static str); 5] = [
         (Self::Page, "page", "create, list and expire a payment page"),
         (Self::Release, "release", "authorize a card and release it"),
         (Self::Decline, "decline", "have a card declined"),
         (Self::Refund, "refund", "authorize, capture and refund a card"),
+        (Self::Methods, "methods", "offer every payment method"),
     ];
 }
 
@@ -77,13 +80,20 @@ pub(crate) enum TrialError {
     Status { id: Box<str>, actual: IntentStatus, expected: IntentStatus },
     #[error("the refund failed: {0}")]
     RefundFailed(Box<str>),
+    #[error("Stripe refuses {0}, so only the other methods are offered")]
+    MethodsRefused(String),
+    #[error("Stripe cannot be reached, so try again later ({0})")]
+    Unreachable(String),
     #[error("Stripe did not answer in time")]
     TimedOut,
 }
 
 impl From<CallError> for TrialError {
-    fn from((CallError::Transient(why) | CallError::Busy(why) | CallError::Refused(why)): CallError) -> Self {
-        Self::Call(why)
+    fn from(error: CallError) -> Self {
+        match error {
+            CallError::Transient(why) | CallError::Busy(why) if why != WRONG_KEY => Self::Unreachable(why),
+            CallError::Transient(why) | CallError::Busy(why) | CallError::Refused(why) => Self::Call(why),
+        }
     }
 }
 
@@ -130,6 +140,7 @@ impl Trial {
 
     pub(crate) async fn run_step(&self, step: Step) -> Result<(), TrialError> {
         let (token, status) = match step {
+            Step::Methods => return self.check_methods(),
             Step::Page => (None, IntentStatus::Awaiting),
             Step::Release | Step::Refund => (Some("pm_card_visa"), IntentStatus::Authorised),
             Step::Decline => (Some("pm_card_chargeCustomerFail"), IntentStatus::Awaiting),
@@ -145,13 +156,18 @@ impl Trial {
                 let again = self.stripe.create_intent(&new).await?;
                 ensure(again.id == created.id, "a repeated call created a second session")?;
             }
-            Step::Release => {}
+            Step::Release | Step::Methods => {}
             Step::Decline => ensure(created.reason.is_some(), "the decline has no reason")?,
             Step::Refund => return self.capture_and_refund(&new, created.id).await,
         }
         ensure(self.is_listed(&created.id).await?, "the payment is not listed as open")?;
         expect(self.stripe.cancel(&created.id).await, IntentStatus::Cancelled)?;
         expect_rejection(self.stripe.capture(&created.id, new.payment).await, "a cancelled payment could be captured")
+    }
+
+    fn check_methods(&self) -> Result<(), TrialError> {
+        let refused = self.stripe.refused_methods().unwrap_or_default();
+        if refused.is_empty() { Ok(()) } else { Err(TrialError::MethodsRefused(refused.join(", "))) }
     }
 
     /// Shows the URL of a payment page, waits until it has been paid, then captures and refunds the payment.

@@ -107,8 +107,11 @@ impl WebhookParser {
                 Ok(report(&objects::payment_intent(object)?.intent))
             }
             "refund.created" | "refund.updated" | "refund.failed" if is_ours => wire_format::parse_refund_event(object),
+            "refund.created" | "refund.updated" | "refund.failed" => {
+                disputes::parse_event(self.stripe.clone(), &event, object, disputes::parse_refund)
+            }
             "charge.dispute.created" | "charge.dispute.updated" | "charge.dispute.closed" => {
-                disputes::parse_event(self.stripe.clone(), &event, object)
+                disputes::parse_event(self.stripe.clone(), &event, object, disputes::parse_dispute)
             }
             _ => Ok(ProviderEvent::Ignored),
         }

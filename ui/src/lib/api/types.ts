@@ -647,7 +647,7 @@ export interface paths {
         put?: never;
         /**
          * Import a bank statement
-         * @description CAMT, MT940 or CSV, or a ZIP archive of such files, up to 10 MB. Credits pay the orders whose references or invoice numbers they have. Those that were imported before change nothing.
+         * @description CAMT, MT940 or CSV, or a ZIP archive of such files, up to 10 MB. Credits pay the orders whose references or invoice numbers they have. Those that were imported before change nothing. A file whose preview has `questions` is refused with the reason `statement-in-doubt` until they are answered.
          */
         post: operations["post_bank-statements"];
         delete?: never;
@@ -3325,7 +3325,7 @@ export interface paths {
         put?: never;
         /**
          * Issue an invoice
-         * @description An earlier invoice for the order is cancelled by a credit note. Later refunds add credit notes. An invoice that would not be valid is refused with the reason `invoice-incomplete`, and `missing` as in the preview.
+         * @description An earlier invoice for the order is cancelled by a credit note. Later refunds add credit notes. An invoice that would not be valid is refused with the reason `invoice-incomplete`, and `missing` as in the preview. One with anything `unprintable` gets the reason `invoice-unprintable`.
          */
         post: operations["post_orders_order_invoices"];
         delete?: never;
@@ -3628,8 +3628,8 @@ export interface paths {
         };
         get?: never;
         /**
-         * Write off a chargeback
-         * @description Takes it off the list `to_do`, and no more credit is taken back for it. The books already count it as a loss, and later refunds are still set off against it.
+         * Write off what the buyer owes
+         * @description The rest of an invoice lowers the takings and their VAT; a refund or a later transfer reverses that. A chargeback leaves the list `to_do`, and no more credit is taken back for it. The books already count it as a loss, and later refunds are still set off against it.
          */
         put: operations["put_orders_order_write-off"];
         post?: never;
@@ -3696,7 +3696,7 @@ export interface paths {
         put?: never;
         /**
          * Erase a buyer's personal data
-         * @description Removes the name, e-mail address, phone number, answers and notes from all orders of an address, as well as the e-mails about them, tickets that were transferred to it, and its waitlist entries. A person's customer record goes too, with its other addresses and merged records. Tickets, scans and totals remain. Cannot be undone. If several customers share the address, name one as `customer`.
+         * @description Removes the name, e-mail address, phone number, answers and notes from all orders of an address, as well as the e-mails about them, tickets that were transferred to it, and its waitlist entries. A person's customer record goes too, with its other addresses and merged records. Tickets, scans, totals and invoices remain. Cannot be undone. If several customers share the address, name one as `customer`.
          */
         post: operations["post_organizations_organization_erasures"];
         delete?: never;
@@ -4045,7 +4045,7 @@ export interface paths {
         get: operations["get_organizations_organization_retention"];
         /**
          * Change how long buyers' personal data is kept
-         * @description Also applies to past showtimes: data older than this is erased at once. All owners get an e-mail.
+         * @description Also applies to past showtimes: data older than this is erased at once, except in orders for which money is owed either way. All owners get an e-mail.
          */
         put: operations["put_organizations_organization_retention"];
         post?: never;
@@ -6163,7 +6163,7 @@ export interface paths {
         get?: never;
         /**
          * Switch between test and live
-         * @description Applies to new orders. Earlier orders are captured and refunded where they were paid. Going live fails with 409 unless the account passes the check of `POST /api/v1/stripe/check`.
+         * @description Applies to new orders. Earlier orders are captured and refunded where they were paid, but leaving test mode voids what was bought in it and takes it out of the books. Going live fails with 409 unless the account passes the check of `POST /api/v1/stripe/check`.
          */
         put: operations["put_stripe_mode"];
         post?: never;
@@ -7948,6 +7948,7 @@ export interface components {
             doubt?: components["schemas"]["BankCreditDoubt"] | null;
             iban: string;
             id: string;
+            missing?: components["schemas"]["Money"] | null;
             orders: components["schemas"]["BankCreditOrder"][];
             /** @description The payer's name. Like `iban` and `text`, it is cleared after 180 days. */
             payer: string;
@@ -8024,8 +8025,11 @@ export interface components {
             payer: string;
             text: string;
         };
-        /** @enum {string} */
-        BankCreditReason: "late" | "cancelled" | "too_much";
+        /**
+         * @description Why money has to be sent back.
+         * @enum {string}
+         */
+        BankCreditReason: "late" | "incomplete" | "cancelled" | "paid_already" | "too_much";
         BankCreditReversed: {
             booked: string;
             id: string;
@@ -8061,6 +8065,8 @@ export interface components {
             /** @description The number of debits. These are skipped, as are `pending` entries. */
             debits: number;
             format: components["schemas"]["BankFormat"];
+            /** @description The first day that the file covers. This and `until` are missing if it is for another account. */
+            from?: string | null;
             /**
              * Format: int32
              * @description Credits that had already been imported or recorded.
@@ -8088,6 +8094,7 @@ export interface components {
             /** @description The first 100 entries that could not be read. */
             unreadable: components["schemas"]["BankUnreadable"][];
             unreadable_count: number;
+            until?: string | null;
             warning_count: number;
             /** @description The first 1,000 other things that were left out or assumed, skipped lines last. */
             warnings: components["schemas"]["BankWarning"][];
@@ -8098,6 +8105,7 @@ export interface components {
             columns?: components["schemas"]["BankColumns"] | null;
             /** @description Up to 2,000 credits, those that need attention first. */
             lines: components["schemas"]["BankPreviewLine"][];
+            questions: components["schemas"]["BankQuestions"];
             /** @description Why a table cannot be read with these columns. */
             refusal?: string | null;
             summary?: components["schemas"]["BankImport"] | null;
@@ -8107,12 +8115,21 @@ export interface components {
             booked: string;
             doubt?: components["schemas"]["BankCreditDoubt"] | null;
             line: number;
+            missing?: components["schemas"]["Money"] | null;
             orders: components["schemas"]["BankCreditOrder"][];
             outcome: components["schemas"]["BankLineOutcome"];
             payer: string;
             /** @description Orders that an `unmatched` line may be meant for. */
             suggestions?: components["schemas"]["BankCreditSuggestion"][];
             text: string;
+            why?: components["schemas"]["BankCreditReason"] | null;
+        };
+        /** @description What the file leaves open. It is imported only when both are answered. */
+        BankQuestions: {
+            /** @description A date that could have the day or the month first. Answer with `date_order`. */
+            ambiguous_date?: string | null;
+            /** @description The lines that could be money in or money out. Answer with `outgoing`. */
+            unsigned_lines: number[];
         };
         BankUnreadable: {
             line: number;
@@ -9173,7 +9190,7 @@ export interface components {
             donated?: components["schemas"]["Money"][];
             last_visit_at?: components["schemas"]["Time"] | null;
             orders: number;
-            /** @description Refunds that have not reached the customer yet. */
+            /** @description Refunds that have not reached the customer yet, and transfers that are to be sent back. */
             owed: components["schemas"]["Money"][];
             /** @description On orders of the last twelve months, less refunds and without donations. A gift voucher counts when it is spent. */
             spent: components["schemas"]["Money"][];
@@ -9387,7 +9404,7 @@ export interface components {
         Dispute: {
             amount: components["schemas"]["Money"];
             opened_at: components["schemas"]["Time"];
-            /** @description Stripe's code for the reason, such as `fraudulent`. */
+            /** @description Stripe's code for the reason, such as `fraudulent`. With `dashboard_refund` it is no dispute, but a refund that staff made in Stripe's Dashboard: `lost`, or `won` if it has failed. */
             reason: string;
             /** @description Stripe's ID of the dispute. */
             reference: string;
@@ -9465,13 +9482,17 @@ export interface components {
             /** @description All addresses that are erased, also the customer's former ones, but none that their household shares. */
             emails: string[];
             erased: boolean;
+            /** @description How many invoices and credit notes keep the buyer's name and address. */
+            invoices_kept: number;
             /** @description The number of this buyer's orders. */
             orders: number;
-            /** @description Refunds that have not reached the buyer yet, for each currency. Nobody can tell whose they are afterwards. */
+            /** @description Refunds that have not reached the buyer yet, and transfers that are to be sent back, for each currency. */
             owed: components["schemas"]["Money"][];
             /** @description The number of the buyer's tickets for future showtimes. These tickets stay valid, but their holders can no longer be notified of changes. */
             tickets_to_come: number;
-            /** @description What the buyer has still to pay on invoice or after a chargeback, for each currency. */
+            /** @description How many bank transfers keep the payer's name and IBAN until their money has been sent back. */
+            transfers_kept: number;
+            /** @description What the buyer has still to pay on invoice, by transfer or after a chargeback, for each currency. */
             unpaid: components["schemas"]["Money"][];
         };
         ErasureBody: {
@@ -9953,7 +9974,7 @@ export interface components {
             discounts: number;
             /**
              * Format: int64
-             * @description Less those refunded; absent if 0. They are in no other figure.
+             * @description Less those refunded or charged back; absent if 0. They are in no other figure.
              */
             donations?: number | null;
             /**
@@ -9982,10 +10003,23 @@ export interface components {
             free: number;
             /**
              * Format: int64
+             * @description The part of `takings` that was imported from another system, which has reported its VAT.
+             */
+            imported: number;
+            /**
+             * Format: int64
+             * @description Taxes other than VAT.
+             */
+            levies: number;
+            /**
+             * Format: int64
              * @description The memberships in `takings`; absent if 0.
              */
             memberships?: number | null;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description `takings` − `imported` + `taxed_gift_vouchers` − `tax` − `levies`.
+             */
             net: number;
             /** Format: int64 */
             online: number;
@@ -10000,18 +10034,26 @@ export interface components {
             sold: number;
             /**
              * Format: int64
-             * @description `sold` + `exchanged` − `refunded`. All three count in `online`, `fees`, `discounts`, `tax` and `net` too.
+             * @description `sold` + `exchanged` − `refunded` − `written_off`. All four count in `online`, `fees`, `tax` and `net` too.
              */
             takings: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description VAT.
+             */
             tax: number;
             /**
              * Format: int64
-             * @description Gift vouchers that are taxed when sold: those sold minus those spent. Only with `by=tax`, where `tax` and `net` include them.
+             * @description Gift vouchers that are taxed when sold: those sold minus those spent. `tax` and `net` include them. They belong to no showtime, so a report of some showtimes has none.
              */
             taxed_gift_vouchers: number;
             /** Format: int64 */
             tickets: number;
+            /**
+             * Format: int64
+             * @description The rests of invoices that were given up.
+             */
+            written_off: number;
         };
         FileJson: {
             /** Format: int32 */
@@ -10804,9 +10846,12 @@ export interface components {
              * @description The invoice's ID: counts from 1, without gaps.
              */
             sequence: number;
+            state?: components["schemas"]["InvoiceState"] | null;
             taxes: components["schemas"]["TaxSum"][];
             /** Format: int64 */
             total: number;
+            /** Format: int64 */
+            unpaid?: number | null;
         };
         InvoiceBody: {
             buyer: components["schemas"]["Party"];
@@ -10838,6 +10883,8 @@ export interface components {
             invoice: components["schemas"]["Invoice"];
             /** @description What must be added before it can be issued: `seller.address`, `seller.country`, `seller.tax_id`, `buyer.address` or `exemption_reason`. */
             missing: string[];
+            /** @description What has letters that cannot be printed, so that it cannot be issued either: `seller.name`, `seller.address`, `buyer.name` or `buyer.address`. */
+            unprintable: string[];
         };
         InvoiceSettings: {
             /** Format: int32 */
@@ -10850,6 +10897,8 @@ export interface components {
             prefix: string;
             seller: components["schemas"]["Party"];
         };
+        /** @enum {string} */
+        InvoiceState: "open" | "overdue" | "paid" | "cancelled";
         JoinQueue: {
             /** @description The members' code, or that of a voucher with a presale. Either gives access to the members' line. */
             code?: string | null;
@@ -11557,7 +11606,7 @@ export interface components {
              */
             currency: string;
         };
-        /** @description Money received and paid out. Received − paid out = takings + `rounding` + `refunds_due` + `gift_vouchers` − `unpaid_invoices`. The last three are changes during the period; `owed` has their balances at the end of the period. */
+        /** @description Money received and paid out. Received − paid out + `chargebacks` = takings − imported + donations − `losses` + `rounding` + `refunds_due` + `gift_vouchers` − `unpaid_invoices`. The last three are changes during the period; `owed` has their balances at the end of the period. */
         MoneyReport: {
             /**
              * Format: int64
@@ -11566,7 +11615,7 @@ export interface components {
             card_differences: number;
             /**
              * Format: int64
-             * @description Payments lost in disputes, as a negative amount. Once they are set off or repaid, they count as paid out.
+             * @description Payments that banks took back in disputes. Negative.
              */
             chargebacks: number;
             /**
@@ -11581,6 +11630,11 @@ export interface components {
             floats: number;
             /** Format: int64 */
             gift_vouchers: number;
+            /**
+             * Format: int64
+             * @description The part of the chargebacks that was no donation, less what was set off against them or repaid.
+             */
+            losses: number;
             methods: components["schemas"]["Flow"][];
             /**
              * Format: int64
@@ -11619,6 +11673,8 @@ export interface components {
             /** Format: int64 */
             entries: number;
             first_invoice?: string | null;
+            /** @description Why the month was closed in spite of them. */
+            gap_reason?: string | null;
             last_invoice?: string | null;
             /** @description Such as `2026-12`. */
             month: string;
@@ -11628,6 +11684,7 @@ export interface components {
             /** @description One for each currency. */
             sections: components["schemas"]["MonthSection"][];
             starts_at: components["schemas"]["Time"];
+            statement_gaps?: components["schemas"]["MonthStatementGap"][];
             statement_until?: components["schemas"]["Time"] | null;
             time_zone: string;
             /** @description The first 100. */
@@ -11669,7 +11726,7 @@ export interface components {
             status: components["schemas"]["MonthCheckStatus"];
         };
         /** @enum {string} */
-        MonthCheckKind: "over" | "order" | "example" | "tills" | "credits" | "payouts" | "invoices" | "journal" | "statements" | "recorded_transfers" | "bank" | "provider_read" | "provider_balance" | "lost_sales";
+        MonthCheckKind: "over" | "order" | "example" | "test_sales" | "tills" | "credits" | "payouts" | "invoices" | "journal" | "statements" | "statement_gaps" | "recorded_transfers" | "bank" | "provider_read" | "provider_balance" | "lost_sales";
         /** @enum {string} */
         MonthCheckStatus: "passed" | "warning" | "failed";
         MonthClosing: {
@@ -11684,6 +11741,11 @@ export interface components {
              * @default null
              */
             entries: number | null;
+            /**
+             * @description Why bank statements are missing. It is needed if the month has `statement_gaps`, and is kept with it.
+             * @default
+             */
+            gap_reason: string;
         };
         MonthPayout: {
             /** Format: int64 */
@@ -11742,7 +11804,7 @@ export interface components {
             gift_vouchers: components["schemas"]["MonthBalance"];
             /**
              * Format: int64
-             * @description The price of tickets that were imported from another system. It is in no other figure.
+             * @description The price of tickets that were imported from another system. It counts only in `takings`.
              */
             imported?: number | null;
             /**
@@ -11756,6 +11818,11 @@ export interface components {
             movements: number;
             /**
              * Format: int64
+             * @description Money received minus money paid back or charged back, with tax and without donations.
+             */
+            net_receipts: number;
+            /**
+             * Format: int64
              * @description Without tax: the part of all memberships sold so far that is for days after this month. `earned` has counted it in the month of the sale.
              */
             prepaid_memberships?: number | null;
@@ -11765,7 +11832,7 @@ export interface components {
             rounding: number;
             /**
              * Format: int64
-             * @description Money received minus money paid back or charged back, with tax and without donations.
+             * @description Sales and exchanges minus refunds and write-offs, with tax, as in a report.
              */
             takings: number;
             /** Format: int64 */
@@ -11782,6 +11849,11 @@ export interface components {
             /** Format: int32 */
             till_closings: number;
             unpaid_invoices: components["schemas"]["MonthBalance"];
+        };
+        /** @description Days for which a bank statement may be missing, by their start in UTC. */
+        MonthStatementGap: {
+            first_day: components["schemas"]["Time"];
+            last_day: components["schemas"]["Time"];
         };
         /** @description A transfer that staff recorded and that no statement has shown. */
         MonthTransfer: {
@@ -12318,7 +12390,9 @@ export interface components {
             credited: components["schemas"]["Money"];
             /** @description In open disputes. */
             disputed: components["schemas"]["Money"];
-            /** @description The unpaid invoice, and chargebacks that have been neither repaid nor set off against a refund. */
+            /** @description The donations in `charged_back`. They no longer count as given. */
+            lost_donations: components["schemas"]["Money"];
+            /** @description The unpaid invoice, and chargebacks that have been neither repaid nor set off against a refund. A donation is never owed. */
             owed_by_buyer: components["schemas"]["Money"];
             /** @description Refunds that have not reached the buyer yet. It also has a chargeback that the buyer repaid before it was won on appeal: reverse that payment to give it back. */
             owed_to_buyer: components["schemas"]["Money"];
@@ -12330,6 +12404,9 @@ export interface components {
             refunded: components["schemas"]["Money"];
             /** @description The part of those chargebacks that had already gone back in another way, and could not be taken back. */
             repaid_twice: components["schemas"]["Money"];
+            /** @description The rest of the invoice that staff have given up. */
+            unpaid_written_off: components["schemas"]["Money"];
+            /** @description Whether staff have given up those chargebacks. */
             written_off: boolean;
         };
         OrderBody: {
@@ -12985,6 +13062,8 @@ export interface components {
             own_account: boolean;
             refunds_awaiting_balance?: components["schemas"]["RefundsAwaitingBalance"] | null;
             refusals?: components["schemas"]["PaymentRefusals"] | null;
+            /** @description Stripe's names of the payment methods that it refuses, such as `paypal`. The others are still offered. */
+            refused_methods?: string[] | null;
         };
         /** @description `box_office` (staff only), `free` (for orders that cost nothing, or that gift vouchers cover), `transfer` (to the organization's bank account), or the name of the payment provider, such as `mock`. */
         PaymentBody: {
@@ -14683,7 +14762,7 @@ export interface components {
             places: components["schemas"]["PlaceCounts"];
             postponed: boolean;
             starts_at: components["schemas"]["Time"];
-            /** @description Revenue from valid tickets, including fees and taxes. */
+            /** @description As in a report: sales and exchanges minus refunds and write-offs, with fees, extras and taxes. */
             takings: components["schemas"]["Money"];
             venue_name: string;
             zone: string;
@@ -14887,6 +14966,8 @@ export interface components {
             /** @description The name of the cluster's provider, if it has one. */
             fallback?: string | null;
             mode?: components["schemas"]["StripeMode"] | null;
+            /** @description In test mode, how many paid orders leaving it would void. */
+            test_sales: number;
             webhook_api_version: string;
             webhook_events: string[];
             webhook_url: string;
@@ -15182,7 +15263,7 @@ export interface components {
         TestPaymentStep: {
             /** @description Why the step failed; absent if it succeeded. */
             failure?: string | null;
-            /** @description `page`, `release`, `decline` or `refund`. */
+            /** @description `page`, `release`, `decline`, `refund` or `methods`. */
             step: string;
         };
         /** @description Part of a title or snippet, as plain text. Escape it before you put it on a page. */
@@ -17128,6 +17209,8 @@ export interface components {
         customer: string;
         /** @description Only of this customer */
         "customer-2": string;
+        /** @description For a file with an `ambiguous_date` */
+        date_order: "day_first" | "month_first";
         /** @description ID of the device */
         device: string;
         /** @description The buyer's whole e-mail address */
@@ -17142,13 +17225,15 @@ export interface components {
         extra: string;
         /** @description At this time or later */
         from: components["schemas"]["Time"];
-        /** @description First day */
+        /** @description The first day that the file covers, if that is before its first entry */
         "from-2": string;
+        /** @description First day */
+        "from-3": string;
         /**
          * @description First day
          * @example 2026-12-01
          */
-        "from-3": string;
+        "from-4": string;
         /** @description Only donors to this fund. The export then has what each has given to it */
         fund: string;
         /** @description ID of the fund */
@@ -17199,6 +17284,8 @@ export interface components {
         "organization-4": string;
         /** @description ID of the other customer */
         other: string;
+        /** @description Those of the `unsigned_lines` whose money left the account, separated by commas, or `none` */
+        outgoing: string;
         /** @description ID of the package */
         package: string;
         /** @description Only in this package */
@@ -17228,6 +17315,8 @@ export interface components {
         q: string;
         /** @description ID of the right */
         right: string;
+        /** @description A column mapping in place of the saved one: a `BankColumnRole` for each column, separated by commas */
+        roles: string;
         /** @description Only members of this scheme */
         scheme: string;
         /** @description ID of the scheme */
@@ -17263,13 +17352,15 @@ export interface components {
         token: string;
         /** @description Before this time */
         until: components["schemas"]["Time"];
-        /** @description Last day */
+        /** @description The last day that it covers, if that is after its last entry */
         "until-2": string;
+        /** @description Last day */
+        "until-3": string;
         /**
          * @description Last day
          * @example 2026-12-31
          */
-        "until-3": string;
+        "until-4": string;
         /** @description User ID */
         user: string;
         /** @description ID of the venue */
@@ -17980,7 +18071,7 @@ export interface operations {
     "get_bank-credits": {
         parameters: {
             query?: {
-                /** @description `open`: only those that are `unmatched`, `uncertain`, `short` or `to_return` */
+                /** @description `open`: only those that are `unmatched` or `uncertain`, or have a `rest` */
                 state?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
@@ -18132,8 +18223,16 @@ export interface operations {
     "post_bank-statement-previews": {
         parameters: {
             query?: {
-                /** @description A column mapping to try: a `BankColumnRole` for each column, separated by commas */
-                roles?: string;
+                /** @description A column mapping in place of the saved one: a `BankColumnRole` for each column, separated by commas */
+                roles?: components["parameters"]["roles"];
+                /** @description Those of the `unsigned_lines` whose money left the account, separated by commas, or `none` */
+                outgoing?: components["parameters"]["outgoing"];
+                /** @description For a file with an `ambiguous_date` */
+                date_order?: components["parameters"]["date_order"];
+                /** @description The first day that the file covers, if that is before its first entry */
+                from?: components["parameters"]["from-2"];
+                /** @description The last day that it covers, if that is after its last entry */
+                until?: components["parameters"]["until-2"];
             };
             header?: {
                 /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
@@ -18161,7 +18260,18 @@ export interface operations {
     };
     "post_bank-statements": {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description A column mapping in place of the saved one: a `BankColumnRole` for each column, separated by commas */
+                roles?: components["parameters"]["roles"];
+                /** @description Those of the `unsigned_lines` whose money left the account, separated by commas, or `none` */
+                outgoing?: components["parameters"]["outgoing"];
+                /** @description For a file with an `ambiguous_date` */
+                date_order?: components["parameters"]["date_order"];
+                /** @description The first day that the file covers, if that is before its first entry */
+                from?: components["parameters"]["from-2"];
+                /** @description The last day that it covers, if that is after its last entry */
+                until?: components["parameters"]["until-2"];
+            };
             header?: {
                 /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
@@ -19952,7 +20062,7 @@ export interface operations {
             query?: {
                 /** @description `oldest` (the default) or `newest` first */
                 sort?: components["parameters"]["sort"];
-                /** @description `open`: with an undecided dispute. `to_do`: also those with a chargeback that is not written off, and with `repaid_twice`, valid tickets or extras for a later showtime, a membership, or a gift voucher that can be spent */
+                /** @description `open`: with an undecided dispute. `to_do`: also those with a chargeback that is not written off, and with a `dashboard_refund`, `repaid_twice`, valid tickets or extras for a later showtime, a membership, or a gift voucher that can be spent */
                 state?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
@@ -21267,6 +21377,10 @@ export interface operations {
     get_invoices: {
         parameters: {
             query?: {
+                /** @description A booking reference, or words from the number, the buyer's name and address, or their order number */
+                q?: string;
+                /** @description `open` includes those that are `overdue` */
+                state?: components["schemas"]["InvoiceState"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
                 /** @description Maximum number of items */
@@ -21398,9 +21512,9 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description First day */
-                from?: components["parameters"]["from-2"];
+                from?: components["parameters"]["from-3"];
                 /** @description Last day */
-                until?: components["parameters"]["until-2"];
+                until?: components["parameters"]["until-3"];
                 /** @description IANA name; by default the house's */
                 time_zone?: components["parameters"]["time_zone"];
                 /** @description As it was at this log index */
@@ -25019,9 +25133,9 @@ export interface operations {
                 /** @description What to group by. With `method`, an order is divided among its ways to pay */
                 by?: components["schemas"]["ReportBy"];
                 /** @description First day */
-                from?: components["parameters"]["from-2"];
+                from?: components["parameters"]["from-3"];
                 /** @description Last day */
-                until?: components["parameters"]["until-2"];
+                until?: components["parameters"]["until-3"];
                 /** @description IANA name; by default the house's */
                 time_zone?: components["parameters"]["time_zone"];
                 /** @description The days on which tickets were `sold` (the default), or shows `played` */
@@ -25156,12 +25270,12 @@ export interface operations {
                  * @description First day
                  * @example 2026-12-01
                  */
-                from: components["parameters"]["from-3"];
+                from: components["parameters"]["from-4"];
                 /**
                  * @description Last day
                  * @example 2026-12-31
                  */
-                until: components["parameters"]["until-3"];
+                until: components["parameters"]["until-4"];
                 /** @description IANA name; by default the house's */
                 time_zone?: components["parameters"]["time_zone"];
                 /** @description Only of this event */
@@ -28045,12 +28159,12 @@ export interface operations {
                  * @description First day
                  * @example 2026-12-01
                  */
-                from: components["parameters"]["from-3"];
+                from: components["parameters"]["from-4"];
                 /**
                  * @description Last day
                  * @example 2026-12-31
                  */
-                until: components["parameters"]["until-3"];
+                until: components["parameters"]["until-4"];
                 /** @description IANA name; by default the house's */
                 time_zone?: components["parameters"]["time_zone"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */

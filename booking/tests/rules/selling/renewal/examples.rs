@@ -506,7 +506,10 @@ fn a_season_ticket_replaces_its_evenings_that_were_imported_as_single_tickets() 
     assert_eq!((state.messages_before(None).count(), invariants::check(state)), (messages, Vec::new()));
     let month = theatre.office.month_figures(theatre.office.this_month());
     assert_eq!(month.details.unwrap().imported, 4_000 + BACK);
-    assert_eq!((month.takings(), month.tickets.len(), month.refunds.closing(), month.deferred.closing()), (0, 0, 0, 0));
+    assert_eq!(
+        (month.net_receipts(), month.tickets.len(), month.refunds.closing(), month.deferred.closing()),
+        (0, 0, 0, 0)
+    );
     assert_eq!(theatre.office.report(GroupBy::Event).total.takings(), 4_000 + BACK);
 }
 

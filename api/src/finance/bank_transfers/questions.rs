@@ -1,0 +1,103 @@
+//! What staff must say before a statement is booked, because the file does not: which way the money went, and whether
+//! the day or the month comes first.
+
+use booking::finance::bank_transfers::periods::StatementPeriod;
+use documents::time;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use serde::{Deserialize, Serialize};
+use utoipa::{IntoParams, ToSchema};
+
+use super::planning::Line;
+use crate::http::problem::{Kind, Problem};
+
+#[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = BankDateOrder)]
+pub(crate) enum DateOrderJson {
+    DayFirst,
+    MonthFirst,
+}
+
+#[derive(Debug, Default, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct Answers {
+    /// A column mapping in place of the saved one: a `BankColumnRole` for each column, separated by commas
+    pub(super) roles: Option<String>,
+    /// Those of the `unsigned_lines` whose money left the account, separated by commas, or `none`
+    outgoing: Option<String>,
+    /// For a file with an `ambiguous_date`
+    #[param(inline)]
+    date_order: Option<DateOrderJson>,
+    /// The first day that the file covers, if that is before its first entry
+    #[param(format = Date)]
+    from: Option<String>,
+    /// The last day that it covers, if that is after its last entry
+    #[param(format = Date)]
+    until: Option<String>,
+}
+
+/// What the file leaves open. It is imported only when both are answered.
+#[derive(Debug, Default, Serialize, ToSchema)]
+#[schema(as = BankQuestions)]
+pub(super) struct QuestionsJson {
+    /// The lines that could be money in or money out. Answer with `outgoing`.
+    pub(super) unsigned_lines: Vec<usize>,
+    /// A date that could have the day or the month first. Answer with `date_order`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) ambiguous_date: Option<String>,
+}
+
+impl Answers {
+    pub(super) fn date_order(&self) -> Option<bank::DateOrder> {
+        self.date_order.map(|order| match order {
+            DateOrderJson::DayFirst => bank::DateOrder::DayFirst,
+            DateOrderJson::MonthFirst => bank::DateOrder::MonthFirst,
+        })
+    }
+
+    /// Removes the lines that staff have called outgoing, and returns how many they are.
+    pub(super) fn remove_outgoing(&self, lines: &mut Vec<Line>, questions: &QuestionsJson) -> Result<usize, Problem> {
+        let Some(list) = self.outgoing.as_deref().filter(|list| *list != "none") else { return Ok(0) };
+        let number = |text: &str| text.parse().ok().filter(|line| questions.unsigned_lines.contains(line));
+        let outgoing: Option<Vec<usize>> = list.split(',').map(number).collect();
+        let outgoing = outgoing.ok_or_else(|| {
+            Problem::malformed("query", "outgoing", "expected none, or some of `unsigned_lines` separated by commas")
+        })?;
+        let before = lines.len();
+        lines.retain(|line| !outgoing.contains(&line.number));
+        if before - lines.len() > outgoing.len() {
+            return Err(Kind::RuleViolated.detail("several files of the archive have such a line: unpack it first"));
+        }
+        Ok(before - lines.len())
+    }
+
+    pub(super) fn check(&self, questions: &QuestionsJson) -> Result<(), Problem> {
+        let detail = if let Some(date) = &questions.ambiguous_date {
+            format!("\"{date}\" could have the day or the month first: send `date_order=day_first` or `month_first`")
+        } else if !questions.unsigned_lines.is_empty() && self.outgoing.is_none() {
+            "the amounts have no signs: send `outgoing=none`, or the lines whose money left the account".to_owned()
+        } else {
+            return Ok(());
+        };
+        Err(Kind::Conflict.detail(detail).with_reason("statement-in-doubt"))
+    }
+
+    /// Widens a file's period to the days that staff say it covers, but not beyond today.
+    pub(super) fn widen(&self, period: &mut Option<StatementPeriod>, today_ms: u64) -> Result<(), Problem> {
+        let day_ms = |name: &'static str, text: &Option<String>| {
+            let day = text.as_deref().map(str::parse::<Date>).transpose();
+            let day = day.map_err(|_| Problem::malformed("query", name, "expected a day such as 2026-12-31"))?;
+            Ok::<_, Problem>(day.map(|day| time::day_start_ms(day, &TimeZone::UTC).min(today_ms)))
+        };
+        let days = [day_ms("from", &self.from)?, day_ms("until", &self.until)?];
+        if let Some(period) = period {
+            for day_ms in days.into_iter().flatten() {
+                period.first_day_ms = period.first_day_ms.min(day_ms);
+                period.last_day_ms = period.last_day_ms.max(day_ms);
+            }
+        }
+        Ok(())
+    }
+}
