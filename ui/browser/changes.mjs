@@ -93,7 +93,12 @@ async function pricesAndPublishing(demo) {
   // A colleague gives the second evening its own prices while the preview is open.
   await call('PATCH', `/showtimes/${ids[1]}`, { price_tiers: tiers(3_000) });
   await press('Save for 2 performances');
-  await preview.getByText('Your change wasn’t applied').waitFor();
+  await page.getByText('Your change wasn’t applied').waitFor();
+  assert.ok(await page.getByRole('button', { name: 'Save for 2 performances' }).isDisabled());
+  await Promise.all([page.waitForEvent('load'), press('Reload the page')]);
+  assert.match(await page.getByLabel('Stalls, Price').inputValue(), /^25/);
+  await press('Save prices…');
+  await row(ids[1], 'out').getByText('€30.00 → €25.00').waitFor();
   await row(ids[1], 'out').getByRole('button', { name: 'Include anyway' }).click();
   await press('Save for 2 performances');
   await page.getByText('2 performances changed.').waitFor();
@@ -201,7 +206,7 @@ async function seatingPlans(demo) {
   await page.locator('.sheet-around [tabindex]').press('ArrowRight');
   await press('Save…');
   await press('Save and review 3 performances');
-  await row(ids[0], 'out').getByText('1 sold or held seat would be moved or renamed.').waitFor();
+  await row(ids[0], 'out').getByText('1 sold or held seat would be moved or renamed').waitFor();
   await press('Go back');
   await page.getByText('Plan saved').waitFor();
   const version = page.url().split('/').pop();
@@ -248,20 +253,72 @@ async function anotherVenue(demo) {
   await page.locator(`[data-date=${ids[0]}]`).getByRole('checkbox').check();
   await press('Venue…');
   await page.getByLabel('Venue and seating plan').selectOption({ label: 'The Barn: Hayloft' });
-  await row(ids[0], 'ready').getByText('Its customers are told.').waitFor();
+  await row(ids[0], 'ready').getByText('It would move to another venue. Customers whose tickets change').waitFor();
   await preview.getByText('New venue: The Seagull').waitFor();
-  await preview.getByText('Ben Okri').waitFor();
+  await preview.getByText('Ben Okri · +43 660 1234567').waitFor();
   await checkViews(page, 'change-venue');
   await preview.getByRole('button', { name: /^(Change|Apply)/ }).click();
   await until('it has moved', async () => (await read(ids[0])).plan === plan.id);
+  await page.locator(`[data-date=${ids[0]}]`).getByText('The Barn').waitFor();
 
   await open(`house/${ids[0]}`);
+  await page.locator('[data-calls]', { hasText: 'This performance is at The Barn' }).waitFor();
   await page.locator('[data-call=to_ring]', { hasText: /Ben Okri.*Now: Stalls, Row A, Seat 2/s }).waitFor();
+}
+
+async function ownCapacity(demo) {
+  const { call, plan, page, preview, open, press, read } = await theatre(demo, 'Club');
+  const addHall = (rows) =>
+    call('POST', `/venues/${plan.venue}/plans/generate`, {
+      name: 'Hall',
+      sections: [{ name: 'Stalls', rows, seats: 10, categories: [{ category: 'Stalls' }] }],
+      areas: [{ name: 'Standing', capacity: 100, category: 'Stalls' }],
+    });
+  const hall = await addHall(2);
+  const gig = await call('POST', '/events', { title: 'Gig' });
+  const ids = [];
+  for (const day of [17, 19]) {
+    const body = { plan: hall.id, price_tiers: tiers(2_000), starts_at: `2099-04-${day}T18:30:00Z` };
+    ids.push((await call('POST', `/events/${gig.id}/showtimes`, body)).id);
+  }
+  const planOf = async (id) => call('GET', `/plans/${(await read(id)).plan}`);
+  const askForCapacity = async (id) => {
+    await open(`dates/${gig.id}`);
+    await page.locator(`[data-date=${id}]`).getByRole('checkbox').check();
+    await press('Capacity…');
+  };
+
+  await askForCapacity(ids[0]);
+  await page.getByLabel('Standing').fill('60');
+  await press('Change 1 performance');
+  await page.getByText('1 performance changed.').waitFor();
+
+  await open(`plan/${hall.id}`);
+  await page.getByText('used by 1 performance').waitFor();
+  await press('Rows of Stalls');
+  await press(/^Row B, 10 seats/);
+  await page.getByLabel('Restricted view').check();
+  await press('Save…');
+  await page.getByRole('button', { name: 'Save and review 2 performances' }).waitFor();
+  assert.equal(await page.getByText('Somebody saved another version').count(), 0);
+  await press('Save and review 2 performances');
+  await press('Move 2 performances');
+  await page.getByText('Saved, and used by 2 performances').waitFor();
+  const [own, usual] = await Promise.all(ids.map(planOf));
+  assert.deepEqual([own.places, usual.places, own.capacity_of], [80, 120, usual.id]);
+
+  // A colleague adds a row meanwhile, which a new capacity must not take away again.
+  await askForCapacity(ids[1]);
+  await call('POST', `/showtimes/${ids[1]}/plan`, { plan: (await addHall(3)).id });
+  await page.getByLabel('Standing').fill('90');
+  await page.getByRole('button', { name: 'Reload the page' }).waitFor();
+  assert.deepEqual([await preview.count(), page.complaints], [0, []]);
 }
 
 export const changes = (demo) => ({
   'changes: a performance moves to another venue, and its customers are told or rung': () => anotherVenue(demo),
   'changes: saving prices spares the matinee, and an event is published in one step': () => pricesAndPublishing(demo),
+  'changes: one night keeps its capacity on a new version of the plan': () => ownCapacity(demo),
   'changes: a clash is shown before dates move, and a cancellation is undone': () => postponingAndCancelling(demo),
   'changes: a plan moves neither sold seats nor the whole season unasked': () => seatingPlans(demo),
 });

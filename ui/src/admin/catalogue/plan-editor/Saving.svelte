@@ -13,6 +13,7 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import MovePreview from '$admin/catalogue/venues/SeatingPlanMoveDialog.svelte';
   import { moveTo, takenIn } from './dates';
+  import { copiesFor, withOwnCapacity } from './own-capacities';
   import { type Plan, write } from './plan';
   import { effectTold } from './told';
   import { compare, type Compared, type Effect, effects, prevents } from './used';
@@ -33,14 +34,17 @@
   let happens: Effect[] = $state.raw([]);
   let saved: Schemas['Plan'] | undefined = $state.raw();
   let edits: Schemas['ShowtimeEdit'][] = $state.raw([]);
+  let resized: Dated[] = $state.raw([]);
   let done = $state(0);
   const work = new Work();
 
   const look = () => work.do(async () => {
     looked = await given(client.POST('/api/v1/venues/{venue}/plans', { params: { path, query: { preview: true } }, body }));
     const all = await every((query) => given(client.GET('/api/v1/venues/{venue}/plans', { params: { path, query } })));
-    newer = base && all.findLast((one) => one.id !== base.id && one.name === base.name && Date.parse(one.created_at ?? '') > Date.parse(base.created_at ?? ''));
-    if (!base?.id || !dates.length) return;
+    newer = base && all.findLast((one) => one.id !== base.id && !one.capacity_of && one.name === base.name && Date.parse(one.created_at ?? '') > Date.parse(base.created_at ?? ''));
+    if (!base?.id) return;
+    resized = await withOwnCapacity(base.id, all);
+    if (!dates.length && !resized.length) return;
     const { before, played } = await takenIn(base.id, dates, (count) => (done = count));
     const of = compare(plan, before);
     happens = effects(of, played);
@@ -49,16 +53,17 @@
   onMount(() => void look());
 
   const save = () => work.do(async () => {
-    const made = await given(client.POST('/api/v1/venues/{venue}/plans', { params: { path }, body }));
+    const made = saved ?? (await given(client.POST('/api/v1/venues/{venue}/plans', { params: { path }, body })));
     const [{ id }, of] = [made, compared];
     saved = made;
     onsaved(made);
-    if (id && of) edits = dates.map((date) => moveTo(id, date, of));
-    else close();
+    if (!id || !of || !base?.id) return close();
+    const copies = await copiesFor(resized, base.id, id);
+    edits = [...dates, ...resized].map((date) => moveTo(copies.get(date.showtime.plan ?? '') ?? id, date, of));
   });
   function close(changed: { id: string }[] = []): void {
     const moved = dates.filter(({ showtime }) => changed.some(({ id }) => id === showtime.id));
-    onclose(!saved ? '' : moved.length ? word('plan.used.now', { n: moved.length }) : word('plan.saved'), moved);
+    onclose(!saved ? '' : changed.length ? word('plan.used.now', { n: changed.length }) : word('plan.saved'), moved);
   }
 </script>
 
@@ -67,7 +72,7 @@
 {:else}
   <Confirm
     title={word(base ? 'plan.save.title' : 'plan.save.first')}
-    does={compared ? word('plan.save.use', { n: dates.length }) : word(base ? 'plan.save.yes' : 'plan.save.do')}
+    does={compared ? word('plan.save.use', { n: dates.length + resized.length }) : word(base ? 'plan.save.yes' : 'plan.save.do')}
     busy={work.busy} ready={!!looked && (!dates.length || !!compared || !!work.problem)} onyes={save} onno={() => close()}>
     {#if !base}<label class="field"><span>{word('plan.name')}</span><input required maxlength="200" value={plan.name} onfocus={(e) => e.currentTarget.select()} onchange={(e) => onrename(e.currentTarget.value.trim() || plan.name)} /></label>{/if}
     <p>{base ? word(compared ? 'plan.save.next' : 'plan.save.more') : word('plan.save.new')}</p>

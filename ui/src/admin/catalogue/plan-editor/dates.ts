@@ -1,6 +1,7 @@
 //! The dates that play in a plan: what is taken for them, and having them play in another version.
 import { bytes, client, given, type Schemas } from '$lib/api/client';
 import { readSnapshot } from '$domain/live-seats/wire';
+import { editOf } from '$admin/catalogue/showtime-changes/preview-rows';
 import { type Dated, playing } from '$admin/shared/showtimes/programme';
 import { credentials } from '$admin/shared/session/session.svelte';
 import { nameKey } from './check';
@@ -48,11 +49,11 @@ export async function takenIn(plan: string, dates: readonly Dated[], done?: (cou
 
 /** The edit that moves a date to another version of its plan. Prices go with categories that have another name now. */
 export function moveTo(plan: string, { showtime }: Dated, { categories, called }: Compared): Schemas['ShowtimeEdit'] {
-  if (!called.size) return { id: showtime.id, patch: { plan } };
+  if (!called.size) return editOf(showtime, { plan });
   const there = new Set(categories.map(nameKey));
   const price_tiers = showtime.price_tiers.map((tier): Schemas['PriceTier'] => {
     const old = new Set(tier.categories.map(nameKey));
     return { ...tier, categories: [...tier.categories.filter((name) => there.has(nameKey(name))), ...[...called].filter(([, name]) => old.has(nameKey(name))).map(([name]) => name)] };
   });
-  return { id: showtime.id, patch: { plan, price_tiers } };
+  return editOf(showtime, { plan, price_tiers });
 }

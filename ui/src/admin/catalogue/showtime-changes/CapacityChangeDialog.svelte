@@ -54,7 +54,7 @@
     if (signal.aborted) return;
     // Fewer places are intended here, so that warning leaves nothing out.
     edits = showtimes.flatMap(({ id, plan }) =>
-      plan && versions[plan] ? { id, patch: { plan: versions[plan] }, include: true } : [],
+      plan && versions[plan] ? { id, patch: { plan: versions[plan] }, seen: { plan }, include: true } : [],
     );
   }
 

@@ -9,9 +9,9 @@
     customers: Schemas['ChangeCustomers'];
     email: Schemas['ChangePreview']['email'];
     hasMailServer: boolean;
-    /** Whether the performances will have a list of people to ring. */
   };
   let { customers, email, hasMailServer }: Props = $props();
+  const NAMED_MAX = 5;
   const unpaid = $derived(customers.reservations + customers.pending_orders);
 
   function saveList(): void {
@@ -30,6 +30,14 @@
     <p class="note warn">{t('change.phone', { n: customers.without_email })}</p>
   {/if}
   {#if customers.to_phone.length}
+    <ul class="plain" aria-label={t('change.phone.people')}>
+      {#each customers.to_phone.slice(0, NAMED_MAX) as person, index (index)}
+        <li><Exact text={[person.name, person.phone || person.email].filter(Boolean).join(' · ')} /></li>
+      {/each}
+      {#if customers.to_phone.length > NAMED_MAX}
+        <li class="dim">{t('change.phone.more', { n: customers.to_phone.length - NAMED_MAX })}</li>
+      {/if}
+    </ul>
     <p>{t('change.phone.stays')}</p>
     <button class="button" type="button" onclick={saveList}>
       {t('change.phone.list', { n: customers.to_phone.length })}
@@ -58,7 +66,8 @@
   h3 {
     font-size: var(--t-l);
   }
-  .note {
+  .note,
+  ul {
     margin: 0;
   }
   header {

@@ -72,9 +72,13 @@
   const titles = $derived([...new Set(preview?.showtimes.map((row) => row.title))]);
   const delayed = $derived(included.filter((row) => row.delayed).length);
   const isReady = $derived(
-    review.isCurrent && !isBusy && !isBlocked && (included.length > 0 || mayBeEmpty || part < parts),
+    review.isCurrent && !review.isStale && !isBusy && !isBlocked && (included.length > 0 || mayBeEmpty || part < parts),
   );
-  const timing = $derived(!delayed ? 'now' : delayed < included.length ? 'mixed' : 'delayed');
+  const isAnnounced = $derived(!!preview?.customers?.by_email && preview.has_mail_server);
+  const timing = $derived.by(() => {
+    if (delayed) return delayed < included.length ? 'mixed' : 'delayed';
+    return isAnnounced ? 'announced' : 'now';
+  });
 
   onMount(() => {
     dialog.showModal();
@@ -124,7 +128,12 @@
     {/if}
   </div>
   <div class="confirm">
-    {#if review.problem}
+    {#if review.isStale}
+      <div class="alert note warn" role="alert">
+        {t('change.stale')}
+        <button class="button small" type="button" onclick={() => location.reload()}>{t('change.reload')}</button>
+      </div>
+    {:else if review.problem}
       <div class="alert">
         <Refusal problem={review.problem} retry={review.isCurrent ? undefined : () => review.refresh()} />
       </div>
@@ -133,7 +142,7 @@
     {/if}
     <p role="status">
       {#if !edits}{t('change.incomplete')}
-      {:else if !review.isCurrent}{review.problem ? '' : t('change.checking')}
+      {:else if !review.isCurrent || review.isStale}{review.problem ? '' : t('change.checking')}
       {:else if included.length}
         <strong>{t('change.will', { n: included.length })}</strong>
         <span class="small dim">{t(`change.timing.${timing}`, { n: delayed })}</span>

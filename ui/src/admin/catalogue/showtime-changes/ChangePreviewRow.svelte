@@ -41,6 +41,13 @@
       return t('change.warning.clash', { title: warning.title, when: when(warning.starts_at, row.zone) });
     return t(`change.warning.${warning.kind}`, 'count' in warning ? { n: warning.count } : {});
   }
+
+  function warningsInWords(): string {
+    const has = (kind: string) => row.warnings.some((warning) => warning.kind === kind);
+    // At another venue every seat counts as moved, even if it keeps its name.
+    const shown = row.warnings.filter(({ kind }) => kind !== 'moved_seats' || !has('other_venue'));
+    return [...shown.map(explain), ...(has('moved_seats') ? [t('change.warning.told')] : [])].join(' ');
+  }
 </script>
 
 <tbody data-row={row.id} data-status={status}>
@@ -89,7 +96,7 @@
                   reason: row.refusal.reason ?? '',
                   detail: row.refusal.detail,
                 }))
-              : row.warnings.map(explain).join(' ')}
+              : warningsInWords()}
           </p>
           {#if canInclude(row)}
             {@const isTicked = review.isTicked(row)}

@@ -16,6 +16,8 @@ export class Review {
   isCurrent = $state(false);
   isApplying = $state(false);
   wasOutdated = $state(false);
+  /** A colleague has changed what this page read, so asking again with the same values cannot succeed. */
+  readonly isStale = $derived(this.problem?.reason === 'changed-meanwhile');
   readonly included = $derived(this.preview?.showtimes.filter((row) => row.included) ?? []);
 
   #change: Change | undefined;

@@ -59,6 +59,7 @@
   const past = $derived(new URLSearchParams(here.query).has('past'));
   const isOver = (of: Showtime) => Date.parse(of.ends_at ?? of.starts_at) < Date.now();
   const shown = $derived(dates.filter((of) => isOver(of) === past));
+  const hasSeveralVenues = $derived(new Set(shown.map((of) => of.venue)).size > 1);
   const picked = $derived(shown.filter((of) => chosen.has(of.id)));
   const sold = $derived(picked.reduce((sum, of) => sum + of.places.sold, 0));
   const slots = $derived([...elsewhere, ...dates.filter(takesPlace).map(slotOf)]);
@@ -171,7 +172,7 @@
                 {@const from = cheapest(of)}
                 <tr use:reveal={isLinked(of)} aria-selected={ticks(chosen, ids).checked} data-date={of.id}>
                   <td><input type="checkbox" aria-label={word('dates.choose', { date: `${named(of)}, ${timesOf(parts)}` })} {...ticks(chosen, ids)} onchange={() => (chosen = toggled(chosen, ids))} /></td>
-                  <th scope="row" class:gone={of.state === 'cancelled'}>{#if of.slots}{named(of)} <span class="acts"><button type="button" aria-expanded={isExpanded(of)} onclick={() => (expanded = toggled(expanded, [entryKey(of)]))}>{word('dates.slots', { n: ids.length })}</button></span>{:else}<a href="/admin/house/{of.id}">{named(of)}</a>{/if}</th>
+                  <th scope="row" class:gone={of.state === 'cancelled'}>{#if of.slots}{named(of)} <span class="acts"><button type="button" aria-expanded={isExpanded(of)} onclick={() => (expanded = toggled(expanded, [entryKey(of)]))}>{word('dates.slots', { n: ids.length })}</button></span>{:else}<a href="/admin/house/{of.id}">{named(of)}</a>{/if}{#if hasSeveralVenues}<span class="small dim venue"><Exact text={of.venue_name} /></span>{/if}</th>
                   <td class="n"><Exact text={timesOf(parts)} /></td>
                   <td class="n" data-name={word('dates.sold')}>{sold}<span class="dim">&nbsp;{word('dates.sold.of', { n: sold + free + held + blocked })}</span></td>
                   <td data-name={word('dates.opens')}>{of.on_sale_from ? date(of.on_sale_from, zone, { weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' }) : word('dates.at-once')}{#if of.presales?.length}{#await import('$admin/catalogue/presales/PresaleSummary.svelte') then { default: Presales }}<Presales {of} {zone} />{/await}{/if}</td>
@@ -198,4 +199,5 @@
   .list-table { inline-size: 100%; }
   th .acts { display: inline-flex; }
   tbody th { white-space: nowrap; }
+  .venue { display: block; font-weight: 400; white-space: normal; }
 </style>

@@ -5,7 +5,7 @@
   import { Work } from '$lib/components/work.svelte';
   import { go } from '$lib/navigation/router.svelte';
   import ChangeDoneNotice from '$admin/catalogue/showtime-changes/ChangeDoneNotice.svelte';
-  import type { Edit, Row } from '$admin/catalogue/showtime-changes/preview-rows';
+  import { type Edit, editOf, type Row } from '$admin/catalogue/showtime-changes/preview-rows';
   import Head from '$admin/shared/navigation/Head.svelte';
   import { playing } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
@@ -30,8 +30,7 @@
       edits = dates
         .filter(({ showtime }) => showtime.plan !== id)
         .map(({ showtime }) => ({
-          id: showtime.id,
-          patch: { plan: id },
+          ...editOf(showtime, { plan: id }),
           include: earlier.some((one) => one.id === showtime.plan) ? undefined : false,
         }))
         .sort((a, b) => Number(a.include === false) - Number(b.include === false));

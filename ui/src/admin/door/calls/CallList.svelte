@@ -2,6 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
   import { Work } from '$lib/components/work.svelte';
+  import Filled from '$lib/components/Filled.svelte';
   import { printSheet } from '$admin/door/front-of-house/print-sheet';
   import { Query } from '$admin/kit/query.svelte';
   import type { Shown } from '$admin/shared/showtimes/programme';
@@ -21,6 +22,13 @@
     { everyMs: EVERY_MS, isPaused: (): boolean => !!list && !list.changed_at },
   );
   const { value: list, problem } = $derived(callList);
+
+  /** The list only gives the new seats, and at another venue those may read as before. */
+  const hasNewPlaces = $derived(!!list?.items.some(({ new_places }) => new_places));
+  const venue = new Query(
+    () => (hasNewPlaces && shown.showtime.venue) || '',
+    async (venue) => (venue ? given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue } } })) : undefined),
+  );
 
   const having = (...statuses: Schemas['CallStatus'][]) =>
     list?.items.filter(({ status }) => statuses.includes(status)) ?? [];
@@ -55,6 +63,10 @@
 
 {#snippet whatChanged()}
   <p><strong>{change}</strong></p>
+  {#if venue.value}
+    {@const { name, address, city } = venue.value}
+    <p><Filled text={t('calls.venue')} venue={[name, address, city].filter(Boolean).join(', ')} /></p>
+  {/if}
   {#if shown.showtime.reason}<p>{shown.showtime.reason}</p>{/if}
 {/snippet}
 
