@@ -46,6 +46,14 @@ pub(super) fn content(state: &State, message: &ReservationMessage) -> Option<Ema
         .then(|| fill(texts.unpaid.reason, &[("reason", &details.reason)]));
     let text = fill(text, &[("until", &until), ("planned", &planned)]);
     let venue = state.venue(view.plan.venue).map(|venue| venue.details.name.to_string());
+    let former_plan = message.former.as_ref().and_then(|former| state.plan(former.first()?.plan));
+    let has_moved = former_plan.is_some_and(|plan| plan.venue != view.plan.venue);
+    let moved = state.venue(view.plan.venue).filter(|_| has_moved).map(|venue| {
+        let parts = [&*venue.details.name, &venue.details.address, &venue.details.city]
+            .into_iter()
+            .filter(|part| !part.is_empty());
+        fill(texts.reservation.new_venue, &[("venue", &parts.collect::<Vec<_>>().join(", "))])
+    });
     let when = if is_postponed { formatter.texts.postponed.to_owned() } else { formatter.format_showtime(details) };
     let mut lines: Vec<String> = [when].into_iter().chain(venue).collect();
     lines.extend(places(&view, hold.map(|hold| &**hold), formatter));
@@ -58,7 +66,7 @@ pub(super) fn content(state: &State, message: &ReservationMessage) -> Option<Ema
         language: texts.language,
         from: state.organization(view.showtime.organization)?.name.to_string(),
         subject: fill(subject, &[("event", view.title())]),
-        before: greeting.into_iter().chain([text]).chain(reason).collect(),
+        before: greeting.into_iter().chain([text]).chain(moved).chain(reason).collect(),
         cards: [card].into_iter().chain(former).collect(),
         ..EmailContent::default()
     })

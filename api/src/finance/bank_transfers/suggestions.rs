@@ -110,7 +110,9 @@ impl Suggestions {
         let records = state.manual_credits(credit.organization, credit.amount, period_ms);
         let recorded = records.filter_map(|record| record.orders.last()).take(COMPARED_MAX);
         let open = self.open_orders.get_or_init(|| open_orders(state, credit.organization));
-        let awaiting = open.get(&credit.amount).into_iter().flatten().take(COMPARED_MAX);
+        // The amount alone says little once the text names an order.
+        let awaiting = open.get(&credit.amount).filter(|_| suggestions.is_empty());
+        let awaiting = awaiting.into_iter().flatten().take(COMPARED_MAX);
         let mut orders: Vec<_> = recorded.chain(awaiting).filter_map(|id| state.order(*id)).collect();
         orders.retain(|order| suggestions.iter().all(|other| other.order != order.id));
         orders.sort_by_cached_key(|order| (Reverse(shared_words(&order.buyer.name, &payer.name)), order.id));

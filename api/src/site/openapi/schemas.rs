@@ -107,8 +107,9 @@ fn problem() -> Value {
     let text = || json!({ "type": "string" });
     let list_of = |name: &str| json!({ "type": "array", "items": { "$ref": format!("#/components/schemas/{name}") } });
     let error = json!({ "type": "object", "properties": { "in": text(), "pointer": text(), "detail": text() } });
-    let members: [(&[&str], Value); 15] = [
+    let members: [(&[&str], Value); 16] = [
         (&PROBLEM_TEXTS, text()),
+        (&["unprintable"], json!({ "type": "array", "items": text() })),
         (&["status", "free", "has", "line", "max", "version", "wrong"], json!({ "type": "integer" })),
         (&["from", "starts_at"], json!({ "type": "string", "format": "date-time" })),
         (&["areas", "lost", "repriced", "seats", "suggestion"], list_of("NamedPlace")),

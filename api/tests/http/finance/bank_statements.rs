@@ -119,7 +119,7 @@ async fn an_invoice_number_pays_its_invoice_if_the_amount_fits() {
         ("Council", "R-00006", "900.00"),
         ("Eva", "6 tickets", "46.50"),
     ];
-    assert_eq!(counts(&shop.import(csv(&transfers)).await), "paid 4, unmatched 4");
+    assert_eq!(counts(&shop.import(csv(&transfers)).await), "paid 3, short 1, unmatched 4");
     for (invoice, unpaid) in invoices.iter().zip([0, 0, TICKET_PRICE - 2_000, 0, 0, TICKET_PRICE]) {
         assert_eq!(shop.balance(invoice).await, json!(["paid", unpaid, 0]));
     }
@@ -128,7 +128,9 @@ async fn an_invoice_number_pays_its_invoice_if_the_amount_fits() {
     let sixth = json!([{ "order": invoices[5]["id"], "booking_reference": invoices[5]["booking_reference"],
         "buyer": "School", "invoice": "R-00006", "recorded": false }]);
     assert_eq!([suggested("Invoice 6"), suggested("R-00006")], [&sixth; 2]);
-    assert_eq!([suggested("6 tickets"), suggested("Invoice R-00001 again")], [&Value::Null; 2]);
+    assert_eq!(suggested("6 tickets")[0]["order"], invoices[5]["id"], "the amount fits");
+    let again = &suggested("Invoice R-00001 again")[0];
+    assert_eq!(json!([again["invoice"], again["nothing_due"]]), json!(["R-00001", true]));
 }
 
 fn archive(files: &[(&str, &str)]) -> Vec<u8> {

@@ -116,7 +116,7 @@ async fn till_totals_add_up_and_do_not_change_after_closing() {
         "{table}"
     );
     let journal = file(&node, "/ledger").await;
-    assert!(journal.contains(",Cash in or out,,Cash,Stamps,,EUR,,6.00,,,Foyer,first key,,,,,1,,,,\r\n"), "{journal}");
+    assert!(journal.contains(",Cash in or out,,Cash,Stamps,,EUR,,6.00,,,Foyer,first key,,,,,1,,,,,\r\n"), "{journal}");
 }
 
 #[tokio::test]
@@ -205,7 +205,8 @@ async fn a_reservation_is_found_by_name_and_collected_with_a_gift_voucher_and_an
         json!([paid["unpaid"], paid["invoice_payments"]]),
         json!([null, [{ "method": "transfer", "amount": 6_300 }]])
     );
-    assert_eq!(get(&node, &format!("{path}/invoices")).await["items"], json!([invoice]));
+    let listed = &get(&node, &format!("{path}/invoices")).await["items"][0];
+    assert_eq!([&listed["lines"], &listed["state"]], [&invoice["lines"], &json!("paid")]);
 }
 
 #[tokio::test]

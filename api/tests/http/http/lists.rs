@@ -126,7 +126,7 @@ async fn every_filter_rejects_an_unknown_value_and_says_what_it_expects() {
         ("audit?action=sold", ", token_reused"),
         ("tasks?colour=red", "it has state, sort"),
         ("search?colour=red", "expected one of q, organization, city"),
-        ("invoices?state=open", "it has none"),
+        ("invoices?state=late", "`overdue`"),
     ] {
         let problem = fixture.get(&format!("/api/v1/{path_and_query}")).await.problem(400, "malformed-request");
         assert!(problem["detail"].as_str().unwrap().contains(expected_detail), "{path_and_query}: {problem}");

@@ -17,7 +17,7 @@ async fn an_erasure_is_previewed_and_then_applied() {
     let path_to = |path: &str| format!("/api/v1/organizations/{}/{path}", order["organization"].as_str().unwrap());
     let expected_preview = json!({
         "orders": 1, "tickets_to_come": 2, "owed": [], "unpaid": [], "erased": false,
-        "customer": order["customer"], "emails": ["ADA@example.org"],
+        "invoices_kept": 0, "transfers_kept": 0, "customer": order["customer"], "emails": ["ADA@example.org"],
     });
     let request = json!({"email": "ADA@example.org", "preview": true});
     assert_eq!(node.staff("POST", &path_to("erasures"), &request).await.expect(200), expected_preview);

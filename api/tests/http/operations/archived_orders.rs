@@ -118,7 +118,10 @@ async fn a_months_download_stays_the_same() {
     enter_datev_numbers(&node).await;
     let before = download(&node, "2027-01", "en").await;
     let journal_and_datev = before.iter().filter(|(name, _)| name.starts_with("journal") || name.starts_with("EXTF"));
-    assert_eq!(journal_and_datev.filter(|(_, text)| text.contains("ord_")).count(), 2, "{before:?}");
+    let reference =
+        before.values().find_map(|text| text.lines().find(|line| line.contains("ord_"))?.rsplit(',').nth(1));
+    let reference = reference.filter(|reference| reference.contains('-')).unwrap();
+    assert_eq!(journal_and_datev.filter(|(_, text)| text.contains(reference)).count(), 2, "{before:?}");
     archive(&node).await;
     assert_eq!(download(&node, "2027-01", "en").await, before);
 }

@@ -51,7 +51,7 @@ async fn tickets_are_swapped_and_their_codes_stay_valid() {
     assert_eq!(about, ["tickets", "reseated", "reseated"]);
     let text = latest_link(&node, "1-1@example.org").await.1["text"].to_string();
     assert!(
-        text.contains("Hall, Row 2, Seat 1 (restricted view)\\nHall, Row 1, Seat 2") && !text.contains("Floor"),
+        text.contains("Hall, Row 2, Seat 1 (restricted view)\\nHall, Row 1, Seat 2\\n\\nBefore this change\\nFloor"),
         "{text}"
     );
     node.staff("POST", &path, &json!({"moves": [{"ticket": ticket(&ada, 1), "area": "GA"}]})).await.expect(200);

@@ -48,14 +48,16 @@ impl State {
         self.standing_write_offs(order).map(|(_, posting)| -posting.by_method(Method::Invoice)).sum()
     }
 
-    /// The shares of an order's items that a write-off or its reversal changes. They have no quantity.
-    pub(super) fn written_off_items(&self, id: PostingId, posting: &Posting) -> Vec<Item> {
-        let PostingKind::WrittenOff(order) = posting.kind else { return Vec::new() };
-        let original = posting.correction.as_ref().map_or(id, |correction| correction.of);
-        // A posting that is made later may be dated earlier, and must not change the shares.
-        let is_earlier = |other: &PostingId| (other.index, other.nth) < (original.index, original.nth);
-        let earlier = self.postings_of(order).filter(|(other, _)| is_earlier(other));
-        let items = earlier.flat_map(|(_, other)| self.posting_items(other.kind));
+    /// What can be written off, in minor units. Money that was paid back but never received is no lost sale.
+    pub(crate) fn writable_off(&self, order: &Order) -> i64 {
+        let takings: i64 = self.kept_items(order.id, |_| true).iter().map(|item| item.gross).sum();
+        self.still_to_pay(order).min(takings - self.unpaid_written_off(order.id)).max(0)
+    }
+
+    /// The takings that some of an order's postings leave.
+    fn kept_items(&self, order: OrderId, is_included: impl Fn(&PostingId) -> bool) -> Vec<Item> {
+        let included = self.postings_of(order).filter(|(id, _)| is_included(id));
+        let items = included.flat_map(|(_, posting)| self.posting_items(posting.kind));
         let mut kept: Vec<Item> = Vec::new();
         for item in items.filter(|item| item.kind.booking().is_takings) {
             let key = |item: &Item| (item.kind, item.source, item.line, item.voucher, item.rate, item.vat_rate);
@@ -67,6 +69,15 @@ impl State {
                 kept.push(item);
             }
         }
+        kept
+    }
+
+    /// The shares of an order's items that a write-off or its reversal changes. They have no quantity.
+    pub(super) fn written_off_items(&self, id: PostingId, posting: &Posting) -> Vec<Item> {
+        let PostingKind::WrittenOff(order) = posting.kind else { return Vec::new() };
+        let original = posting.correction.as_ref().map_or(id, |correction| correction.of);
+        // A posting that is made later may be dated earlier, and must not change the shares.
+        let kept = self.kept_items(order, |other| (other.index, other.nth) < (original.index, original.nth));
         let (amount, total) = (posting.by_method(Method::Invoice), kept.iter().map(|item| item.gross).sum());
         let shares = kept.into_iter().scan(0, |before, item| {
             let gross = pro_rata(amount, *before + item.gross, total) - pro_rata(amount, *before, total);

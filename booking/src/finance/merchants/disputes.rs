@@ -190,7 +190,7 @@ pub(crate) fn write_off(
 ) -> Result<Arc<Order>, Rejection> {
     let order = refunds::find(state, c.order, Some(c.organization))?;
     let balance = state.balance(&order);
-    let unpaid = if state.follows(rules_version::WRITE_OFFS) { state.still_to_pay(&order) } else { 0 };
+    let unpaid = if state.follows(rules_version::WRITE_OFFS) { state.writable_off(&order) } else { 0 };
     if c.is_written_off && balance.open_chargeback + unpaid == 0 {
         return Err(Conflict::NothingToWriteOff.into());
     }

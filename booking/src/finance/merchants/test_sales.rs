@@ -132,6 +132,13 @@ fn can_leave_ledger(state: &State, order: &Order) -> bool {
 }
 
 impl State {
+    /// Whether it is a test sale that is still to be voided. Only orders in memory are searched for those.
+    pub(crate) fn awaits_voiding(&self, order: &Order) -> bool {
+        let merchant = self.merchants.all.get(&order.organization);
+        merchant.is_some_and(|one| one.selling_mode == Some(Mode::Test) || one.voiding.is_some())
+            && self.is_test_sale(order)
+    }
+
     /// Whether all of an order's online payments went to a test account, and it is still in the books or may get there.
     pub fn is_test_sale(&self, order: &Order) -> bool {
         let is_test = |paid: &Order| {

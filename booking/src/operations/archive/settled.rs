@@ -42,6 +42,7 @@ impl State {
             && order.season_seats().iter().all(|seat| self.passes_of_ticket(TicketId(seat.id.0)).next().is_none())
             && self.messages_of_order(order.id).all(|message| !message.is_waiting())
             && self.lost_sale(order.id).is_none()
+            && !self.awaits_voiding(order)
             && !privacy::is_waiting(self, order)
             && self.lost_exchanges_of(order.id).next().is_none()
             && !self.is_upgrading_orders()

@@ -94,7 +94,8 @@ fn voiding_charged_back_tickets_pays_nothing_and_cancels_the_sale() {
     dispute(&mut shop, order, total, 1, DisputeState::Lost);
     let voided = shop.refund(order, Some(SHOP), &[], false).unwrap();
     assert_eq!((voided.refunds[0].state, shop.fixture.state.tasks(TaskId(0)).count()), (RefundState::Done, 0));
-    assert_eq!((section(&shop).total.takings(), payments(&shop).chargebacks, payments(&shop).owed.refunds), (0, 0, 0));
+    assert_eq!((section(&shop).total.takings(), payments(&shop).losses, payments(&shop).owed.refunds), (0, 0, 0));
+    assert_eq!(payments(&shop).chargebacks, -total);
 }
 
 #[test]
@@ -104,7 +105,7 @@ fn refund_after_a_partial_chargeback_pays_only_the_rest() {
     let refunded = shop.refund(order, Some(SHOP), &[], false).unwrap();
     assert_eq!(shop.fixture.state.refund_money_amount(order, &refunded.refunds[0]), total - 1_000);
     report_refund(&mut shop, order, RefundEvent::Done);
-    assert_eq!((payments(&shop).flows[0].paid_out, payments(&shop).owed.refunds), (total, 0));
+    assert_eq!((payments(&shop).flows[0].paid_out, payments(&shop).owed.refunds), (total - 1_000, 0));
 }
 
 #[test]
@@ -122,7 +123,8 @@ fn refund_that_the_provider_refuses_is_settled_by_the_chargeback() {
             (RefundState::Done, 0)
         );
         let payments = payments(&shop);
-        assert_eq!((payments.chargebacks, payments.owed.refunds, payments.flows[0].paid_out), (0, 0, total));
+        assert_eq!((payments.chargebacks, payments.owed.refunds, payments.flows[0].paid_out), (-total, 0, 0));
+        assert_eq!(payments.losses, 0);
     }
 }
 
