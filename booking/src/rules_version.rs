@@ -248,3 +248,7 @@ pub const REFUSED_METHODS: u32 = 13;
 pub const ERASURE_AWAITS_MONEY: u32 = 13;
 /// A refund that was made at the provider is not booked a second time.
 pub const DASHBOARD_REFUNDS: u32 = 13;
+/// A right follows its party's season tickets and purchases, and a cancelled subscription keeps its presale.
+pub const FOLLOWING_RIGHTS: u32 = 13;
+/// A notice can be about any subscription or membership, has one e-mail, and cannot be blocked by strangers.
+pub const WHOLE_NOTICES: u32 = 13;

@@ -4,10 +4,11 @@
 use std::sync::Arc;
 
 use axum::extract::State as AxumState;
-use booking::State;
+use axum::http::HeaderMap;
+use booking::{Added, State, rules_version};
 use booking::command::{ChangeTermination, DeclareTermination, TerminationChange};
 use booking::finance::terminations::{Contract, Declaration, Effect, Ending, Obstacle, Termination, TerminationState};
-use booking::ids::{OrderId, OrganizationId, RefundId, TerminationId};
+use booking::ids::{MembershipId, OrderId, OrganizationId, RefundId, TerminationId};
 use booking::selling::orders::Buyer;
 use documents::time;
 use jiff::civil::Date;
@@ -25,6 +26,7 @@ use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
 use crate::json::people;
 use crate::json::time::Time;
+use crate::selling::memberships::proof::{self, MemberHeader};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -72,6 +74,9 @@ pub(crate) struct TerminationBody {
     /// The order that is meant. It counts only with the order's token, or for its buyer.
     #[schema(value_type = Option<String>)]
     order: Option<OrderId>,
+    /// The `effect.refund` that the sender has been shown, in minor units, or 0 if they have seen none. If the refund
+    /// is another, the notice counts but stays `open`, so that they can see the sum and confirm it.
+    expected_refund: Option<i64>,
     /// Records nothing.
     #[serde(default)]
     preview: bool,
@@ -124,12 +129,25 @@ struct EffectJson {
     last_day: Option<String>,
     /// Whether another period takes the place of one that is withdrawn from.
     stays_member: bool,
+    /// The part of `refund` that is only taken off an unpaid invoice; absent if nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    off_invoice: Option<MoneyJson>,
+    /// The name of a subscription's next season, if that has been ordered already. That order stands.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    renewed_as: Option<String>,
 }
 
-impl From<Effect> for EffectJson {
-    fn from(Effect { refund, set_off, last_day_ms, stays_member }: Effect) -> Self {
-        let set_off = (set_off > 0).then(|| MoneyJson::new(set_off, refund.currency));
-        Self { refund: refund.into(), set_off, last_day: last_day_ms.map(day), stays_member }
+impl EffectJson {
+    fn new(state: &State, effect: Effect) -> Self {
+        let money = |amount| MoneyJson::new(amount, effect.refund.currency);
+        Self {
+            refund: effect.refund.into(),
+            set_off: (effect.set_off > 0).then(|| money(effect.set_off)),
+            last_day: effect.last_day_ms.map(day),
+            stays_member: effect.stays_member,
+            off_invoice: effect.off_invoice.map(money),
+            renewed_as: effect.renewed_as.map(|package| state.package_name(package).to_owned()),
+        }
     }
 }
 
@@ -191,6 +209,10 @@ pub(crate) struct TerminationJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     order: Option<OrderId>,
+    /// Instead of `order`: a membership that was granted, given or imported.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    membership: Option<MembershipId>,
     /// What carrying it out has done, or would do now.
     #[serde(skip_serializing_if = "Option::is_none")]
     effect: Option<EffectJson>,
@@ -232,6 +254,7 @@ impl TerminationJson {
             reason: reason.to_string(),
             state: StateJson::Open,
             order: None,
+            membership: None,
             effect: None,
             obstacle: None,
             proved: None,
@@ -247,13 +270,31 @@ impl TerminationJson {
         };
         let (effect, obstacle) = (outcome.and_then(Result::ok), outcome.and_then(Result::err));
         let refund_due = effect.zip(due(state, one)).map(|(effect, due)| MoneyJson::new(due, effect.refund.currency));
-        let (effect, obstacle, proved) = (effect.map(Into::into), obstacle.map(Into::into), Some(one.is_proved));
-        Self { state: name, order: one.order, effect, obstacle, proved, refund_due, ..Self::for_stranger(one) }
+        Self {
+            state: name,
+            order: one.order,
+            membership: *one.membership,
+            effect: effect.map(|effect| EffectJson::new(state, effect)),
+            obstacle: obstacle.map(Into::into),
+            proved: Some(one.is_proved),
+            refund_due,
+            ..Self::for_stranger(one)
+        }
     }
 }
 
 fn due(state: &State, one: &Termination) -> Option<i64> {
     state.set_off(one).map(|set_off| set_off.due).filter(|due| *due > 0)
+}
+
+/// Whether the caller has proved that the order or the membership which a notice means is theirs.
+fn is_own(app: &App, state: &State, (caller, headers): (&Caller, &HeaderMap), notice: &Termination) -> bool {
+    let member = notice.membership.and_then(|id| state.customer(state.membership(id)?.customer?));
+    let is_member = member.is_some_and(|member| {
+        let proved = proof::proved(app, state, (caller, headers), Some(notice.organization)).ok().flatten();
+        proved.is_some_and(|proved| proved.customers.contains(&member.id))
+    });
+    is_member || notice.order.and_then(|id| state.order(id)).is_some_and(|order| caller.is_buyer_of(app, order))
 }
 
 fn json(app: &App, id: TerminationId, is_shown: bool) -> Result<TerminationJson, Problem> {
@@ -265,37 +306,54 @@ fn json(app: &App, id: TerminationId, is_shown: bool) -> Result<TerminationJson,
 
 #[utoipa::path(post, path = "/api/v1/terminations", tag = "Holds and orders", summary = "Withdraw from a contract or cancel it",
     description = "Needs no credentials. The notice is recorded and acknowledged by e-mail. If the caller has the \
-        order's token or has proved its address, it is carried out at once where that is possible. Otherwise the e-mail \
-        has a link for that, and the response does not reveal whether there is such an order. Whatever stays `open` is \
-        for staff.", request_body = TerminationBody,
+        order's token or a member's, or has proved their address, it is carried out at once where that is possible. \
+        Otherwise the e-mail has a link for that, and the response does not reveal whether there is such a contract. \
+        Whatever stays `open` is for staff.", request_body = TerminationBody, params(MemberHeader),
     responses((status = 201, description = "The notice", body = TerminationJson),
         (status = 200, description = "The preview", body = TerminationJson)))]
 pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let body: TerminationBody = request.json()?;
     let (organization, declaration) = (body.organization, body.declaration()?);
     app.cluster.linearizable().await?;
-    let is_own = |order: &Arc<_>| request.caller.is_buyer_of(&app, order);
+    let sender = (&request.caller, request.headers());
     let named = match body.order {
         Some(id) => app.must_find(|state| state.order(id).cloned()).await.ok(),
         None => None,
     };
-    let named = named.filter(|order| order.organization == organization && is_own(order));
-    let order = named.or_else(|| app.cluster.state().order_meant_by(organization, &declaration));
-    let (id, is_proved) = (app.mint(TerminationId::mint), order.as_ref().is_some_and(is_own));
-    let (order, refund) = (order.map(|order| order.id), is_proved.then(|| app.mint(RefundId::mint)));
-    let command = DeclareTermination { id, organization, declaration, order, refund, received_at_ms: None };
-    if body.preview {
-        let (draft, state) = (Termination::new(&command, app.now_ms()), app.cluster.state());
-        let json = if is_proved { TerminationJson::new(&state, &draft) } else { TerminationJson::for_stranger(&draft) };
-        return ApiResponse::ok(&json);
+    let named = named.filter(|order| order.organization == organization && request.caller.is_buyer_of(&app, order));
+    let command = {
+        let state = app.cluster.state();
+        let order = named.or_else(|| state.order_meant_by(organization, &declaration)).map(|order| order.id);
+        let mut command = DeclareTermination {
+            id: app.mint(TerminationId::mint),
+            organization,
+            order,
+            membership: Added(state.membership_meant_by(organization, &declaration).filter(|_| order.is_none())),
+            declaration,
+            refund: None,
+            received_at_ms: None,
+            expected_refund: Added(body.expected_refund.filter(|_| state.follows(rules_version::WHOLE_NOTICES))),
+        };
+        let mut draft = Termination::new(&command, app.now_ms());
+        draft.is_proved = is_own(&app, &state, sender, &draft);
+        if body.preview {
+            let json = if draft.is_proved { TerminationJson::new(&state, &draft) } else { TerminationJson::for_stranger(&draft) };
+            return ApiResponse::ok(&json);
+        }
+        let is_as_shown = |effect: Effect| body.expected_refund.is_none_or(|shown| shown == effect.refund.amount);
+        // Until every node can compare the sums, a notice with another one waits for its link.
+        let can_act = command.expected_refund.is_some() || state.termination_effect(&draft).ok().is_none_or(is_as_shown);
+        command.refund = (draft.is_proved && can_act).then(|| app.mint(RefundId::mint));
+        command
+    };
+    if command.refund.is_none() {
+        request.limit_message_rate(&app)?;
     }
-    request.limit_message_rate(&app)?;
     app.must_have_memory()?;
     let written = app.write(&request, organization, command).await?;
     // A repeated request finds its contract over and matches nothing, so this asks the stored notice.
-    let stored = app
-        .find_written(|state| Some(state.termination(written.reply)?.order.and_then(|id| state.order(id)).cloned()))?;
-    written.created(&json(&app, written.reply, stored.as_ref().is_some_and(is_own))?)
+    let is_shown = app.find_written(|state| Some(is_own(&app, state, sender, state.termination(written.reply)?)))?;
+    written.created(&json(&app, written.reply, is_shown)?)
 }
 
 #[derive(Debug, Deserialize)]
@@ -326,25 +384,28 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     Ok(state.ok(&page)?.with_body_etag())
 }
 
-/// Returns the organization of a staff caller, or `None` for the order's buyer, and then the notice's organization.
+/// Returns the organization of a staff caller, or `None` for the contract's holder, and then the notice's organization.
 /// Anybody else gets 404.
 async fn authorize(
     app: &App,
-    caller: &Caller,
+    (caller, headers): (&Caller, &HeaderMap),
     id: TerminationId,
 ) -> Result<(Option<OrganizationId>, OrganizationId), Problem> {
+    if !headers.contains_key("x-member-token") {
+        caller.must_be_authenticated()?;
+    }
     let find = |state: &State| {
         let one = state.termination(id)?;
-        Some((one.organization, one.order.and_then(|id| state.order(id)).cloned()))
+        Some((one.organization, is_own(app, state, (caller, headers), one)))
     };
-    let (organization, order) = app.must_find(find).await?;
+    let (organization, is_holder) = app.must_find(find).await?;
     let staff = caller.can_sell(organization).then_some(organization);
-    let is_allowed = staff.is_some() || order.is_some_and(|order| caller.is_buyer_of(app, &order));
-    if is_allowed { Ok((staff, organization)) } else { Err(Kind::NotFound.problem()) }
+    if staff.is_some() || is_holder { Ok((staff, organization)) } else { Err(Kind::NotFound.problem()) }
 }
 
 #[utoipa::path(get, path = "/api/v1/terminations/{termination}", tag = "Holds and orders",
-    summary = "Get a withdrawal or cancellation", description = "For the buyer of its order, and staff with the scope `sell`.",
+    summary = "Get a withdrawal or cancellation", params(MemberHeader),
+    description = "For the buyer of its order or its member, and staff with the scope `sell`.",
     responses((status = 200, description = "The notice", body = TerminationJson)))]
 pub(crate) async fn read(
     AxumState(app): AxumState<App>,
@@ -352,7 +413,7 @@ pub(crate) async fn read(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     app.read(request.consistency(Consistency::Linearizable)?).await?;
-    authorize(&app, &request.caller, id).await?;
+    authorize(&app, (&request.caller, &request.headers), id).await?;
     Ok(ApiResponse::ok(&json(&app, id, true)?)?.at_index(app.cluster.applied()).with_body_etag())
 }
 
@@ -364,7 +425,7 @@ enum SetOffBody {
     All,
 }
 
-/// Exactly one of these.
+/// Exactly one of `state`, `order` and `refund_set_off`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = TerminationChange)]
@@ -375,21 +436,24 @@ pub(crate) struct ChangeBody {
     order: Option<OrderId>,
     /// Staff only: refunds `refund_due`, or all that has been set off.
     refund_set_off: Option<SetOffBody>,
+    /// With `carried_out`: the `effect.refund` that has been shown, in minor units. Another refund is refused with the
+    /// reason `refund-changed`.
+    expected_refund: Option<i64>,
 }
 
 #[utoipa::path(patch, path = "/api/v1/terminations/{termination}", tag = "Holds and orders",
     summary = "Deal with a withdrawal or cancellation",
-    description = "The buyer of its order, or staff with the scope `sell`, carry out an open one with `carried_out`, \
+    description = "The contract's holder, or staff with the scope `sell`, carry out an open one with `carried_out`, \
         which cannot be undone. Staff set `closed` when they have dealt with it in another way, and `open` to undo that. \
-        Any other change leaves it as it is.", request_body = ChangeBody,
+        Any other change leaves it as it is.", request_body = ChangeBody, params(MemberHeader),
     responses((status = 200, description = "The notice", body = TerminationJson)))]
 pub(crate) async fn update(
     AxumState(app): AxumState<App>,
     Id(id): Id<TerminationId>,
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
-    let (organization, tenant) = authorize(&app, &request.caller, id).await?;
-    let ChangeBody { state, order, refund_set_off } = request.json()?;
+    let (organization, tenant) = authorize(&app, (&request.caller, request.headers()), id).await?;
+    let ChangeBody { state, order, refund_set_off, expected_refund } = request.json()?;
     let refund = app.mint(RefundId::mint);
     let change = match (state, order, refund_set_off) {
         (Some(StateJson::CarriedOut), None, None) => TerminationChange::CarryOut(refund),
@@ -400,6 +464,44 @@ pub(crate) async fn update(
         (None, None, Some(part)) => TerminationChange::RefundSetOff { refund, is_all: part == SetOffBody::All },
         _ => return Err(Problem::malformed("body", "", "expected exactly one of state, order and refund_set_off")),
     };
-    let written = app.write(&request, tenant, ChangeTermination { id, organization, change }).await?;
-    written.ok(&json(&app, id, true)?)
+    let command = ChangeTermination { id, organization, change, expected_refund: Added(expected_refund) };
+    app.write(&request, tenant, command).await?.ok(&json(&app, id, true)?)
+}
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = TerminationDiscard)]
+pub(crate) struct DiscardBody {
+    /// The newest notice to discard. Later ones stay, because nobody has seen them yet.
+    #[schema(value_type = String)]
+    up_to: TerminationId,
+    /// Only counts them.
+    #[serde(default)]
+    preview: bool,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = DiscardedTerminations)]
+struct DiscardedJson {
+    discarded: usize,
+}
+
+#[utoipa::path(post, path = "/api/v1/terminations/discard", tag = "Holds and orders", summary = "Discard unmatched notices",
+    description = "Closes the open notices that match no contract. Each can be opened again.", request_body = DiscardBody,
+    responses((status = 200, description = "How many", body = DiscardedJson)))]
+pub(crate) async fn discard(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
+    let organization = request.caller.authorized()?.organization;
+    let DiscardBody { up_to, preview } = request.json()?;
+    app.cluster.linearizable().await?;
+    let json = DiscardedJson { discarded: app.cluster.state().unmatched_terminations(organization, up_to).count() };
+    if preview {
+        return ApiResponse::ok(&json);
+    }
+    let command = ChangeTermination {
+        id: up_to,
+        organization: Some(organization),
+        change: TerminationChange::DiscardUnmatched,
+        expected_refund: Added(None),
+    };
+    app.write(&request, organization, command).await?.ok(&json)
 }

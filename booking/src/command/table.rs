@@ -1439,7 +1439,7 @@ commands! {
     }
     205 ChangeMembership(Box<ChangeMembership>) -> () {
         rule: memberships::staff::change(state, cx, c)?,
-        since: MEMBERSHIPS, priority: New, weight: 4,
+        since: c.change.since(), priority: New, weight: 4,
         audit: entry(c.organization, memberships::staff::audit_action(c.change), c.id),
         lost: if c.change == MembershipChange::SendCard { Harmless } else { Repeated(T::Customers) },
     }
@@ -1510,7 +1510,7 @@ commands! {
     }
     216 ChangeTermination(Box<ChangeTermination>) -> () {
         rule: terminations::change(state, cx, actor, c)?,
-        since: TERMINATIONS, priority: InProgress, weight: 64,
+        since: c.change.since(), priority: InProgress, weight: 64,
         audit: entry(c.organization?, A::TerminationChanged, c.id),
         lost: if c.organization.is_some() { Listed(T::OrderDetails) } else { Offered(T::OrderDetails) },
     }

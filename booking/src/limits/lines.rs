@@ -27,9 +27,10 @@ pub const IMPORTED_MEMBERS_MAX: usize = 500;
 /// How many of the newest messages are searched for the links that a member has been sent already.
 pub const MEMBER_LINKS_SCANNED_MAX: usize = 2_000;
 
-/// Notices of withdrawal or cancellation in one organization, with those that have been dealt with.
+/// Open notices of withdrawal or cancellation in one organization whose senders have proved nothing. Those that match
+/// a contract and those that do not are counted apart.
 pub const TERMINATIONS_MAX: usize = 20_000;
-/// From one e-mail address in 24 hours.
+/// In 24 hours: from one e-mail address without proof, and about one contract with proof.
 pub const TERMINATIONS_PER_DAY_MAX: usize = 10;
 /// How long a notice of withdrawal or cancellation is kept after it has been dealt with.
 pub const TERMINATION_KEPT_MS: u64 = 365 * DAY_MS;

@@ -18,7 +18,10 @@ use crate::{limits, rules_version};
 
 /// Queues a message to an order's buyer. Does nothing if the order does not exist.
 pub(crate) fn notify_buyer(state: &mut State, cx: &mut Context, order: OrderId, kind: MessageKind) {
-    if let Some(order) = state.order(order).cloned() {
+    let is_acknowledged = cx.acknowledged_order == Some(order)
+        && (matches!(kind, MessageKind::Refund(..) | MessageKind::RefundByGiftOrBank(..) | MessageKind::Invoice(..))
+            || matches!(kind, MessageKind::Withdrawal(..) | MessageKind::SubscriptionCancelled(..)));
+    if let Some(order) = state.order(order).filter(|_| !is_acknowledged).cloned() {
         messages::enqueue(state, cx, &order.buyer.email, kind);
     }
 }

@@ -100,6 +100,8 @@ pub(crate) struct Context {
     /// The reservations whose holders this proposal has given all their details, and those that it has ended.
     pub(crate) confirmed_reservations: Vec<HoldId>,
     pub(crate) ended_reservations: Vec<Arc<reservations::Reservation>>,
+    /// The order whose buyer gets the acknowledgement of a notice instead of a message about each of its effects.
+    pub(crate) acknowledged_order: Option<OrderId>,
     /// The lost sales that want a place which this proposal has vacated.
     pub(crate) lost_sales_to_block: BTreeSet<OrderId>,
     /// When a change that is being repeated after a restore was first made.
@@ -214,6 +216,7 @@ impl State {
             resale_moves: Vec::new(),
             confirmed_reservations: Vec::new(),
             ended_reservations: Vec::new(),
+            acknowledged_order: None,
             lost_sales_to_block: BTreeSet::new(),
             original_ms: None,
             lost_customer: None,
@@ -265,6 +268,8 @@ impl State {
     fn run_consequences(&mut self, cx: &mut Context, request: &Request) {
         // An exchange that fails frees its places, so it comes before everybody who has a claim to free places.
         exchange_order::fail_outdated(self, cx);
+        // So does a right that gives up seats.
+        crate::selling::packages::renewal::following::follow_changes(self, cx);
         // They go first to a lost sale, then to a seller who wants them back, and only then to the waitlist.
         lost_sales::block_vacated(self, cx);
         resale::settle(self, cx);
@@ -355,6 +360,9 @@ impl State {
         }
         if version >= rules_version::VOIDED_TEST_SALES && !self.follows(rules_version::VOIDED_TEST_SALES) {
             crate::finance::merchants::test_sales::start_for_all(self, cx);
+        }
+        if version >= rules_version::FOLLOWING_RIGHTS && !self.follows(rules_version::FOLLOWING_RIGHTS) {
+            crate::selling::packages::renewal::following::start(self, cx);
         }
         let starts_corrections = version >= rules_version::CORRECTIONS && !self.follows(rules_version::CORRECTIONS);
         // A node that does not support the version stops before it gets here (see the state machine in `raft`).

@@ -49,6 +49,7 @@ fn base_fixture() -> &'static Fixture {
                 consent: Added(None),
                 lines: Added(None),
                 campaign: Added(None),
+                replaces_offer: Added(None),
             };
             fixture.must(Command::PlaceOrder(Box::new(order)));
         }

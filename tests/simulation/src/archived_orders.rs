@@ -80,6 +80,7 @@ fn sell(id: OrderId, hold: HoldId) -> Command {
         consent,
         lines: Added(None),
         campaign: Added(None),
+        replaces_offer: Added(None),
     }
     .into_command()
 }

@@ -287,6 +287,7 @@ impl Client {
             consent: Added(None),
             lines: Added(None),
             campaign: Added(None),
+            replaces_offer: Added(None),
         }))
     }
 

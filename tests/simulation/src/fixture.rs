@@ -221,5 +221,6 @@ pub(crate) fn plain_order(id: OrderId, holds: Vec<HoldId>, buyer: Buyer, pay: Pa
         consent: Added(None),
         lines: Added(None),
         campaign: Added(None),
+        replaces_offer: Added(None),
     }
 }

@@ -145,6 +145,7 @@ impl WaitlistClient {
             consent: booking::Added(None),
             lines: booking::Added(None),
             campaign: booking::Added(None),
+            replaces_offer: booking::Added(None),
         };
         self.submit(Command::PlaceOrder(Box::new(order))).await?.outcome.ok()?;
         self.workload.machines.trace.count("offers taken");

@@ -50,7 +50,7 @@ impl OrderContext<'_> {
             let lines = [vec![when], names, vec![self.texts.lines.collect.to_owned()]].concat();
             (lines.len() > 2).then(|| Card { title, lines, ..Card::default() })
         };
-        let memberships = self.gift_membership_cards().chain(self.membership_withdrawal_card());
+        let memberships = self.gift_membership_cards().chain(self.membership_withdrawal_cards().into_iter().flatten());
         self.order.showtimes().into_iter().filter_map(card).chain(memberships).collect()
     }
 

@@ -215,7 +215,7 @@ impl EmailContent {
             MessageKind::SeatRight(about) => renewal::content(composer, state, (about, to), links, now_ms),
             MessageKind::Member(about) => memberships::content(composer, state, (about, to), links),
             MessageKind::SubscriptionCancelled(_, id) => order(&|o| o.subscription_cancelled(*id, message)),
-            MessageKind::Termination(about) => terminations::content(composer, state, about.1, links),
+            MessageKind::Termination(about) => terminations::content(composer, state, (about.1, message), links),
             MessageKind::Report(report) => report::content(composer, state, report),
             MessageKind::IbanChanged(change) => owners::iban(composer, state, change, to),
             MessageKind::SettingChanged(change) => owners::setting(composer, state, change, to),

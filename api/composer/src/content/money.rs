@@ -176,8 +176,8 @@ impl OrderContext<'_> {
         let mut content = self.base_content(self.texts.gift_voucher.purchased, &[("amount", &amount)]);
         (content.banner.title, content.banner.event) = (self.texts.gift_voucher.title.to_owned(), None);
         content.before.extend(self.order.was_restored().then(|| self.texts.gift_voucher.restored.to_owned()));
-        let withdrawal = self.order.withdrawal_ends_at_ms().map(|_| self.withdrawal_card());
-        Some(EmailContent { cards: [card].into_iter().chain(withdrawal).collect(), ..content })
+        let withdrawal = self.order.withdrawal_ends_at_ms().map(|_| [self.withdrawal_card(), self.model_form_card()]);
+        Some(EmailContent { cards: [card].into_iter().chain(withdrawal.into_iter().flatten()).collect(), ..content })
     }
 
     pub(super) fn repaid(&self, message: &Message, id: RefundId, amounts: RefundAmounts) -> Option<EmailContent> {

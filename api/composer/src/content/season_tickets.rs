@@ -1,17 +1,17 @@
 //! Season tickets in the e-mail that confirms an order: one card for each seat and a list of the dates, instead of a
 //! code for each date. Also the e-mail that confirms a cancellation.
 
+use booking::command::Actor;
 use booking::finance::terminations::TerminationState;
 use booking::ids::SeasonTicketId;
 use booking::messages::Message;
 use booking::selling::orders::Ticket;
-use booking::selling::packages::renewal::RightState;
 use booking::selling::packages::{Package, SeasonSeat};
 use documents::ticket::Printable;
 use translations::fill;
 
 use super::tickets::is_buyers;
-use super::{Card, EmailContent, OrderContext, Section, Stub, join_distinct};
+use super::{Card, EmailContent, OrderContext, Section, Stub, join_distinct, terminations};
 
 impl OrderContext<'_> {
     /// The packages with their seats that have a valid ticket.
@@ -75,33 +75,25 @@ impl OrderContext<'_> {
         exchanges.into_iter().chain(others.into_iter().flatten().map(str::to_owned)).collect()
     }
 
-    /// The receipt that the law asks for: what was cancelled, when, and for which time.
+    /// The receipt for a buyer whom the acknowledgement of the notice does not reach.
     pub(super) fn subscription_cancelled(&self, id: SeasonTicketId, message: &Message) -> Option<EmailContent> {
         let (texts, record) = (&self.texts.renewal, self.state.season_ticket(id)?);
         let (package, party) = (self.state.package_name(record.seat.package), self.state.party_of(record));
         // Staff may have carried out a notice days after it came.
-        let notice = self.state.terminations_of(self.order.organization).find(|notice| {
-            let is_carried_out = matches!(notice.state, TerminationState::CarriedOut(_));
-            is_carried_out && notice.order == Some(self.order.id) && notice.since_ms == message.created_at_ms
+        let mut notices = self.state.terminations_of_order(self.order.id);
+        let done = notices.find_map(|notice| match notice.state {
+            TerminationState::CarriedOut(effect) if notice.since_ms == message.created_at_ms => Some((&**notice, effect)),
+            TerminationState::CarriedOut(_) | TerminationState::Open | TerminationState::Closed => None,
         });
-        let received_at_ms = notice.map_or(message.created_at_ms, |notice| notice.received_at_ms);
+        let received_at_ms = done.map_or(message.created_at_ms, |(notice, _)| notice.received_at_ms);
         let time = self.format_time(self.showtimes.first()?, received_at_ms);
         let [subject, text] = [texts.cancelled.subject, texts.cancelled.text]
             .map(|text| fill(text, &[("package", package), ("time", &time)]));
-        let goes_on = self.state.next_card_ticket(&self.order, id, message.created_at_ms).is_some();
-        let outcome = if goes_on { texts.tickets_stay } else { texts.tickets_refunded };
-        let next = self
-            .state
-            .rights_after(record)
-            .find(|next| matches!(next.state, RightState::Ordered(_) | RightState::Kept(_)));
-        let renewal = next.map_or_else(
-            || texts.not_renewed.to_owned(),
-            |next| fill(texts.already_renewed, &[("package", self.state.package_name(next.package))]),
-        );
+        let outcome = done.map(|done| terminations::outcome(self.state, done, None, (self.texts, self.formatter)));
         let seats = party.iter().map(|one| self.formatter.format_season_seat(&self.order, &self.showtimes, &one.seat));
         Some(EmailContent {
             subject,
-            before: [self.greeting(), vec![text, outcome.to_owned(), renewal]].concat(),
+            before: [self.greeting(), vec![text], outcome.unwrap_or_default()].concat(),
             cards: vec![Card { title: package.to_owned(), lines: seats.collect(), ..Card::default() }],
             link: Some((self.texts.buttons.view_order, self.order_link(&self.order))),
             ..EmailContent::default()
@@ -138,6 +130,8 @@ impl OrderContext<'_> {
                 section.heading = self.texts.season.first_date;
             }
         }
+        let is_by_node = matches!(self.order.history.first(), Some((_, Actor::Node, _)));
+        content.variables.push(("renewed", (is_by_node && seats().any(|seat| seat.right.is_some())).into()));
         if content.refunds.is_some() {
             let mut lines: Vec<String> =
                 packages.iter().flat_map(|(package, seats)| self.package_rules(package, seats)).collect();

@@ -38,6 +38,17 @@ impl OrderContext<'_> {
         }
     }
 
+    /// The form of Annex I (B) of Directive 2011/83/EU. Without it, the time for withdrawing does not begin.
+    pub(super) fn model_form_card(&self) -> Card {
+        let texts = &self.texts.withdrawal;
+        let seller = self.state.organization(self.order.organization).map(|house| {
+            let name = house.seller().map_or_else(|| house.name.to_string(), |seller| seller.one_line());
+            if house.brand.email.is_empty() { name } else { format!("{name}, {}", house.brand.email) }
+        });
+        let lines = texts.model_form.lines().map(|line| fill(line, &[("seller", seller.as_deref().unwrap_or(""))]));
+        Card { title: texts.model_form_title.to_owned(), lines: lines.collect(), ..Card::default() }
+    }
+
     fn withdrawal_link(&self, order: &Order) -> String {
         self.link(&format!("/withdraw?order={}", order.id), || self.composer.signer.order_token(order))
     }

@@ -269,6 +269,7 @@ impl ExampleBuilder<'_> {
             consent: Added(None),
             lines: Added(None),
             campaign: Added(None),
+            replaces_offer: Added(None),
         };
         ExampleSale { hold, order }
     }

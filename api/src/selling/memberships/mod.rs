@@ -122,6 +122,9 @@ pub(crate) async fn read(
 pub(crate) struct ChangeBody {
     /// True ends it without a refund, and false undoes that.
     ended: Option<bool>,
+    /// True records that the member has cancelled: their last period runs to its end, and they are not asked to renew.
+    /// False undoes that.
+    cancelled: Option<bool>,
     /// Another last day. The customer's later periods in the scheme move with it.
     #[schema(format = Date)]
     valid_until: Option<String>,
@@ -148,15 +151,15 @@ pub(crate) async fn update(
     Id(id): Id<MembershipId>,
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
-    let wanted = match request.json()? {
-        ChangeBody { ended: Some(true), valid_until: None, customer: None } => MembershipChange::End,
-        ChangeBody { ended: Some(false), valid_until: None, customer: None } => MembershipChange::Reinstate,
-        ChangeBody { ended: None, valid_until: Some(day), customer: None } => {
-            MembershipChange::EndAt(end_of_day(&day)?)
-        }
-        ChangeBody { ended: None, valid_until: None, customer: Some(id) } => MembershipChange::GiveTo(id),
-        _ => return Err(Problem::malformed("body", "", "expected exactly one of ended, valid_until and customer")),
-    };
+    let ChangeBody { ended, cancelled, valid_until, customer } = request.json()?;
+    let changes = [
+        ended.map(|ended| if ended { MembershipChange::End } else { MembershipChange::Reinstate }),
+        cancelled.map(MembershipChange::SetCancelled),
+        valid_until.as_deref().map(end_of_day).transpose()?.map(MembershipChange::EndAt),
+        customer.map(MembershipChange::GiveTo),
+    ];
+    let wrong = |_| Problem::malformed("body", "", "expected exactly one of ended, cancelled, valid_until and customer");
+    let wanted = itertools::Itertools::exactly_one(changes.into_iter().flatten()).map_err(wrong)?;
     change(&app, &request, id, wanted).await
 }
 

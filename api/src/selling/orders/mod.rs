@@ -132,6 +132,9 @@ pub(crate) struct OrderBody {
     /// name together with a phone number does the same.
     #[schema(value_type = Option<String>)]
     customer: Option<CustomerId>,
+    /// Whether the season tickets take the place of the customer's open offer in their package, whose seats are then
+    /// released. By default they do if they are at least as many.
+    replaces_offer: Option<bool>,
     /// If the buyer has ticked a box for marketing e-mails: its wording.
     #[schema(value_type = Option<String>, max_length = 1_000)]
     marketing_consent: Option<Box<str>>,
@@ -206,6 +209,7 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
         waiver: Added(body.waiver.map(|json| json.into_waiver().into())),
         lines: Added(lines.map(Box::new)),
         campaign: campaign::parse(body.utm_source.as_deref(), body.utm_campaign.as_deref()),
+        replaces_offer: Added(body.replaces_offer),
     };
     if let Pay::Remote { gifts, .. } = &order.pay {
         shop::limit_code_attempts(&app, &request, tenant, gifts).await?;

@@ -37,6 +37,7 @@ impl OrderBody {
             beyond_limit: false,
             waiver,
             customer,
+            replaces_offer: None,
             marketing_consent,
             utm_source: None,
             utm_campaign: None,

@@ -7,10 +7,11 @@ use booking::ids::PackageId;
 use booking::selling::packages::SeasonTicketState;
 use booking::selling::packages::renewal::{self, Origin, RightState};
 use documents::renewal::subscriber_name;
+use itertools::Itertools as _;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::view::{RightJson, RightViews};
+use super::view::{RightJson, RightViews, has_arrears};
 use super::{await_work, on_copy, own_package, refused};
 use crate::app::App;
 use crate::http::problem::{Kind, Problem};
@@ -79,8 +80,10 @@ pub(super) struct OutcomeJson {
     /// They have other seats for the whole season.
     moved: usize,
     impossible: usize,
-    /// Up to 500 of those who are not simply kept: the impossible first, then the moved. Only for the scopes `read` and
-    /// `sell`, because they have names.
+    /// They have not paid the invoice for the season before, and also count among the others.
+    in_arrears: usize,
+    /// Up to 500 of those who are not simply kept: the impossible first, then the moved, and last those who only have
+    /// arrears. Only for the scopes `read` and `sell`, because they have names.
     exceptions: Vec<RightJson>,
     /// The parties of the season before that are not in it yet. Once they are, repeat the rollover.
     left_out: usize,
@@ -96,6 +99,7 @@ impl OutcomeJson {
             right.origin != Origin::Waitlist
                 && matches!(right.state, RightState::Draft | RightState::Open | RightState::Impossible(_))
         });
+        let in_arrears: Vec<_> = state.rights_in(package).filter(|right| has_arrears(state, right)).collect();
         for right in unanswered {
             if let RightState::Impossible(_) = right.state {
                 impossible.push(right);
@@ -107,7 +111,8 @@ impl OutcomeJson {
                 kept += 1;
             }
         }
-        let exceptions = impossible.iter().chain(&moved).chain(&substituted).filter(|_| names_people);
+        let exceptions = impossible.iter().chain(&moved).chain(&substituted).chain(&in_arrears);
+        let exceptions = exceptions.unique_by(|right| right.id).filter(|_| names_people);
         let before = state.renewal(package).and_then(|renewal| renewal.follows);
         let left_out = before.map(|before| left_out(state, before)).unwrap_or_default();
         Ok(Self {
@@ -119,6 +124,7 @@ impl OutcomeJson {
             substituted: substituted.len(),
             moved: moved.len(),
             impossible: impossible.len(),
+            in_arrears: in_arrears.len(),
             exceptions: exceptions.take(EXCEPTIONS_MAX).map(|right| views.for_staff(right)).collect(),
         })
     }

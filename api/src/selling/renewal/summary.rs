@@ -113,6 +113,8 @@ pub(crate) struct RenewalJson {
     /// The numbers of rights that are `overdue`, that are `uninvoiced`, and that have `unsold` dates.
     overdue: usize,
     uninvoiced: usize,
+    /// The number of rights that have `arrears`.
+    in_arrears: usize,
     unsold: usize,
     /// What the rights that are kept have cost, before any refunds.
     renewed: MoneyJson,
@@ -200,6 +202,7 @@ pub(crate) fn view(state: &State, package: &Package, sends_email: bool, now_ms: 
         }),
         unsold: count(&|right| !unsold(state, &dates, right).is_empty()),
         overdue: count(&SeatRight::is_overdue),
+        in_arrears: count(&|right| super::view::has_arrears(state, right)),
         uninvoiced: count(&|right| lacks_invoice(state, right)),
         renewed: MoneyJson::new(kept.map(|right| right.quoted).sum(), package.details.currency),
         home: home.map(|home| HomeJson { showtime: home.id, plan: home.details.plan }),

@@ -262,6 +262,9 @@ pub(crate) struct RightJson {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     uninvoiced: bool,
+    /// What is still to pay of the invoice for the season before, until this season is decided.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    arrears: Option<MoneyJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
     wishes: Option<Vec<WishJson>>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -341,6 +344,10 @@ pub(super) fn unsold(
         .map(|(_, date)| (date.id, right.blocked_on(state, date.id)))
         .filter(|(_, places)| !places.is_empty())
         .collect()
+}
+
+pub(super) fn has_arrears(state: &State, right: &SeatRight) -> bool {
+    right.state.is_undecided() && right.arrears(state) > 0
 }
 
 pub(super) fn lacks_invoice(state: &State, right: &SeatRight) -> bool {
@@ -513,6 +520,7 @@ impl<'a> RightViews<'a> {
             unsold: unsold(state, &self.dates, right).iter().filter_map(|one| self.substitutes(one)).collect(),
             overdue: right.is_overdue(),
             uninvoiced: lacks_invoice(state, right),
+            arrears: has_arrears(state, right).then(|| self.money(right.arrears(state))),
             wishes,
             wanted,
             obstacle,

@@ -61,7 +61,8 @@ async fn a_stranger_learns_nothing_and_the_address_confirms_by_its_link() {
     node.with_token(&token, "PATCH", &path, &json!({"state": "closed"})).await.expect(400);
     assert_eq!(node.with_token(&token, "PATCH", &path, &carry_out).await.expect(200)["state"], "carried_out");
     assert_eq!(get(node, "memberships").await["items"][0]["state"], "refunded");
-    assert!(notices(node, "received your withdrawal").await[2].1.contains("Your refund is €30.00"));
+    assert!(notices(node, "received your withdrawal").await[2].1.contains("We’re refunding €30.00"));
+    assert_eq!(notices(node, "Your refund").await, []);
 
     assert_eq!(call(node, "PATCH", &unmatched, &carry_out).await.expect(409)["reason"], "termination-needs-staff");
     call(node, "PATCH", &unmatched, &json!({"state": "closed"})).await.expect(200);
@@ -74,6 +75,7 @@ async fn the_link_in_the_receipt_carries_a_notice_out_at_once() {
     let (node, (link, token)) = (&shop.node, mailed_link(&shop, "Your order").await);
     let (_, receipt) = notices(node, "Your order").await.remove(0);
     assert!(receipt.contains("within 14 days") && receipt.contains("would deduct"), "{receipt}");
+    assert!(receipt.contains("Model withdrawal form") && receipt.contains("Delete as appropriate"), "{receipt}");
     notice["order"] = json!(link.split_once("order=").unwrap().1);
     (notice["kind"], notice["ends"], notice["preview"]) = (json!("cancellation"), json!("term"), json!(true));
     assert_eq!(node.buyer("POST", PATH, &notice).await.expect(200)["effect"], Value::Null);
@@ -101,7 +103,9 @@ async fn a_subscription_that_ends_by_itself_can_be_cancelled_after_its_sale() {
     let path = format!("terminations/{}", id(&node.buyer("POST", PATH, &notice).await.expect(201)));
     let done = call(node, "PATCH", &path, &json!({"state": "carried_out"})).await.expect(200);
     assert_eq!(json!([done["state"], done["effect"]["refund"]["amount"]]), json!(["carried_out", 0]));
-    assert_eq!(get(node, &format!("season-tickets/{}", id(&season_ticket))).await["state"], "active");
+    assert_eq!(get(node, &format!("season-tickets/{}", id(&season_ticket))).await["state"], "ended");
+    let receipt = notices(node, "received your cancellation").await.pop().unwrap().1;
+    assert!(receipt.contains("Your tickets stay valid") && receipt.contains("won’t be renewed"), "{receipt}");
 }
 
 #[tokio::test]
@@ -146,4 +150,62 @@ async fn only_staff_match_a_notice_and_refund_what_was_deducted() {
     call(node, "PATCH", &path, &json!({"refund_set_off": "all"})).await.expect(200);
     let order = get(node, &format!("orders/{}", member["order"].as_str().unwrap())).await;
     assert_eq!(order["refunds"][1]["amount"]["amount"], deducted);
+}
+
+#[tokio::test]
+async fn a_strangers_words_are_not_mailed_and_unmatched_notices_are_discarded_together() {
+    let (shop, mut notice) = with_member().await;
+    let node = &shop.node;
+    (notice["kind"], notice["reason"]) = (json!("cancellation"), json!("Log in at evil.example"));
+    let matched = node.buyer("POST", PATH, &notice).await.expect(201);
+    (notice["name"], notice["reference"]) = (json!("evil.example"), json!("evil.example"));
+    let last = node.buyer("POST", PATH, &notice).await.expect(201);
+    let mails = notices(node, "received your cancellation").await;
+    assert!(mails.len() == 2 && mails.iter().all(|(_, text)| !text.contains("evil")), "{mails:?}");
+
+    for (preview, open) in [(true, 2), (false, 1)] {
+        let body = json!({"up_to": last["id"], "preview": preview});
+        assert_eq!(call(node, "POST", "terminations/discard", &body).await.expect(200)["discarded"], 1);
+        let left = get(node, "terminations?state=open").await["items"].take();
+        assert_eq!((left.as_array().unwrap().len(), &left[0]["id"]), (open, &matched["id"]));
+    }
+}
+
+#[tokio::test]
+async fn a_sum_that_has_not_been_shown_is_not_carried_out() {
+    let (shop, mut notice) = with_member().await;
+    let (node, (_, token)) = (&shop.node, mailed_link(&shop, "Your order").await);
+    notice["expected_refund"] = json!(0);
+    let open = node.with_token(&token, "POST", PATH, &notice).await.expect(201);
+    assert_eq!(json!([open["state"], open["effect"]["refund"]["amount"]]), json!(["open", 3_000]));
+    let path = format!("{PATH}/{}", id(&open));
+    let confirm = |shown: i64| json!({"state": "carried_out", "expected_refund": shown});
+    assert_eq!(node.with_token(&token, "PATCH", &path, &confirm(2_000)).await.expect(409)["reason"], "refund-changed");
+    assert_eq!(node.with_token(&token, "PATCH", &path, &confirm(3_000)).await.expect(200)["effect"], open["effect"]);
+}
+
+#[tokio::test]
+async fn a_granted_member_cancels_by_the_link_and_staff_can_record_or_undo_it() {
+    let (shop, mut notice) = with_member().await;
+    let node = &shop.node;
+    let scheme = get(node, "memberships").await["items"][0]["scheme"].take();
+    let bea = call(node, "POST", "customers", &json!({"name": "Bea", "emails": ["bea@example.org"]})).await.expect(201);
+    let granted = call(node, "POST", "memberships", &json!({"scheme": scheme, "customer": bea["id"]})).await.expect(201);
+    (notice["kind"], notice["ends"]) = (json!("cancellation"), json!("term"));
+    (notice["email"], notice["reference"]) = (json!("bea@example.org"), granted["number"].clone());
+    let sent = node.buyer("POST", PATH, &notice).await.expect(201);
+    assert_eq!(sent["membership"], Value::Null);
+
+    let (link, token) = mailed_link(&shop, "received your cancellation").await;
+    assert!(link.ends_with("&member"), "{link}");
+    let (path, body) = (format!("{PATH}/{}", id(&sent)), json!({"state": "carried_out"}));
+    node.request("PATCH", &path, &[("x-member-token", "wrong")], &body).await.expect(404);
+    let done = node.request("PATCH", &path, &[("x-member-token", &token)], &body).await.expect(200);
+    assert_eq!([&done["membership"], &done["effect"]["last_day"]], [&granted["id"], &granted["valid_until"]]);
+    let membership = format!("memberships/{}", id(&granted));
+    assert_eq!(get(node, &membership).await["cancelled"], true);
+    for cancelled in [false, true] {
+        let changed = call(node, "PATCH", &membership, &json!({"cancelled": cancelled})).await.expect(200);
+        assert_eq!(changed["cancelled"] == true, cancelled);
+    }
 }

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::Added;
+use crate::rules_version;
 use crate::ids::{CustomerId, MembershipId, OrganizationId, SchemeId, ShowtimeId};
 use crate::selling::memberships::schemes::SchemeDetails;
 use crate::selling::memberships::staff::ImportedMember;
@@ -48,6 +49,14 @@ pub enum MembershipChange {
     /// Starts a gift, or moves a membership to another customer.
     GiveTo(CustomerId),
     SendCard,
+    /// Records that the member has given notice for the end of their last period, or undoes that.
+    SetCancelled(bool),
+}
+
+impl MembershipChange {
+    pub(crate) const fn since(self) -> u32 {
+        if let Self::SetCancelled(_) = self { rules_version::WHOLE_NOTICES } else { rules_version::MEMBERSHIPS }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

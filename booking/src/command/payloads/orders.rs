@@ -101,6 +101,8 @@ pub struct PlaceOrder {
     /// With these, there may be no holds.
     pub lines: Added<Box<NewLines>, 11>,
     pub campaign: Added<Box<Campaign>, 11>,
+    /// Whether its season tickets take the place of the customer's offer in their package.
+    pub replaces_offer: Added<bool, 13>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

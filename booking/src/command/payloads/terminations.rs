@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::finance::terminations::Declaration;
-use crate::ids::{OrderId, OrganizationId, RefundId, TerminationId};
+use crate::ids::{MembershipId, OrderId, OrganizationId, RefundId, TerminationId};
+use crate::{Added, rules_version};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeclareTermination {
@@ -16,6 +17,11 @@ pub struct DeclareTermination {
     pub refund: Option<RefundId>,
     /// Only when it is repeated after a restore.
     pub received_at_ms: Option<u64>,
+    /// Instead of an order: the membership that is meant beyond doubt. `refund` then says that its member has proved
+    /// who they are.
+    pub membership: Added<MembershipId, 13>,
+    /// The refund that the sender has been shown, in minor units. With another one, the notice stays open.
+    pub expected_refund: Added<i64, 13>,
 }
 
 /// Append-only.
@@ -32,6 +38,14 @@ pub enum TerminationChange {
         refund: RefundId,
         is_all: bool,
     },
+    /// Closes every open notice up to this one that matches nothing.
+    DiscardUnmatched,
+}
+
+impl TerminationChange {
+    pub(crate) fn since(self) -> u32 {
+        if self == Self::DiscardUnmatched { rules_version::WHOLE_NOTICES } else { rules_version::TERMINATIONS }
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,4 +54,6 @@ pub struct ChangeTermination {
     /// The organization of a staff caller; `None` if the caller has proved that the order is theirs.
     pub organization: Option<OrganizationId>,
     pub change: TerminationChange,
+    /// The refund that the caller has been shown, in minor units. With another one, nothing is carried out.
+    pub expected_refund: Added<i64, 13>,
 }

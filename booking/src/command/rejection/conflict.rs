@@ -323,4 +323,5 @@ reasons! {
         operator has to correct the clocks, or confirm the date with `usher cluster time`",
     DataOfCopy => "this is the data of a copy, which cannot become the real box office: restore a backup of the real one",
     OrderAlreadyPaid => "the order has been paid, so it cannot be replaced",
+    RefundChanged => "the refund is not the one that was shown: read the notice again",
 }

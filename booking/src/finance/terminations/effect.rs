@@ -6,20 +6,23 @@ use itertools::Itertools as _;
 use serde::{Deserialize, Serialize};
 
 use super::{Contract, Declaration, Ending, Termination, membership};
-use crate::command::rejection::Rejection;
-use crate::command::{Actor, CancelSubscription};
+use crate::command::rejection::{Conflict, Rejection};
+use crate::command::{Actor, CancelSubscription, text};
 use crate::customers::CustomerDetails;
 use crate::finance::gift_vouchers::withdrawal::{self, WithdrawalStatus};
 use crate::finance::money::Money;
 use crate::finance::refunds;
-use crate::ids::{MembershipId, OrganizationId, RefundId};
-use crate::limits;
+use crate::ids::{MembershipId, OrganizationId, PackageId, RefundId};
 use crate::operations::archive::ArchiveKey;
-use crate::selling::memberships::{MembershipState, notices};
+use crate::selling::memberships::periods::Phase;
+use crate::selling::memberships::{Membership, MembershipState, notices};
 use crate::selling::orders::Order;
+use crate::selling::packages::renewal::RightState;
 use crate::selling::packages::{SeasonTicket, SeasonTicketState, cancelling};
 use crate::state::{Context, State};
+use crate::{Added, limits, rules_version};
 
+/// What ends, when, and what is repaid. The preview, the page, the e-mail and the letter all put this into words.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Effect {
     /// 0 for an unpaid order, and for a contract that runs to its end.
@@ -30,6 +33,23 @@ pub struct Effect {
     pub last_day_ms: Option<u64>,
     /// Whether another period takes the place of one that is withdrawn from.
     pub stays_member: bool,
+    /// The part of `refund` that is only taken off an unpaid invoice, in minor units.
+    pub off_invoice: Added<i64, 13>,
+    /// The next season of a subscription, if it has been ordered already. That order stands.
+    pub renewed_as: Added<PackageId, 13>,
+}
+
+impl Effect {
+    pub const fn new(refund: Money, set_off: i64) -> Self {
+        Self {
+            refund,
+            set_off,
+            last_day_ms: None,
+            stays_member: false,
+            off_invoice: Added(None),
+            renewed_as: Added(None),
+        }
+    }
 }
 
 /// Why staff have to deal with a notice.
@@ -55,7 +75,7 @@ enum Step {
     RefundMembership(membership::Withdrawal),
     LetLapse(MembershipId),
     Cancel(CancelSubscription),
-    /// The subscription ends with its season anyway.
+    /// Under older rules, a subscription for one season stayed as it was.
     Nothing,
 }
 
@@ -114,6 +134,64 @@ impl State {
         found.into_iter().exactly_one().ok().cloned()
     }
 
+    /// Of the members with the sender's address, the only one who fits the number, or else the name. A cancellation
+    /// can so be about a membership that was granted, given or imported.
+    pub fn membership_meant_by(&self, organization: OrganizationId, notice: &Declaration) -> Option<MembershipId> {
+        let is_cancellation = notice.contract == Contract::Membership && notice.cancels_at.is_some();
+        let numbered: Vec<_> = self.memberships_numbered(organization, &notice.reference).map(|one| one.id).collect();
+        let named = self.customers_by_email(organization, &notice.sender.email).flat_map(|member| {
+            let has_name = notice.reference.is_empty() && member.details.has_name(&notice.sender.name);
+            let numbered = &numbered;
+            self.memberships_of_customer(member.id).filter(move |one| has_name || numbered.contains(&one.id))
+        });
+        let last = named.filter(|one| {
+            one.state == MembershipState::Active
+                && self.phase(one, self.now_ms()) != Phase::Lapsed
+                && !self.is_renewed(one)
+        });
+        let only = last.exactly_one().ok().map(|one| one.id);
+        only.filter(|_| is_cancellation && self.follows(rules_version::WHOLE_NOTICES))
+    }
+
+    /// The member's last period in the scheme runs to its end.
+    fn plan_lapse(&self, one: &Membership, nothing: Money) -> Result<(Effect, Step), Obstacle> {
+        let last = one.customer.and_then(|id| self.last_membership(id, one.scheme)).ok_or(Obstacle::NeedsDecision)?;
+        let last_day_ms = last.days_ms().map(|[_, last_ms]| last_ms);
+        Ok((Effect { last_day_ms, ..Effect::new(nothing, 0) }, Step::LetLapse(last.id)))
+    }
+
+    fn plan_without_order(&self, notice: &Termination) -> Result<(Effect, Step), Obstacle> {
+        let one = notice.membership.and_then(|id| self.membership(id));
+        let one = one.filter(|one| one.organization == notice.organization).ok_or(Obstacle::Unmatched)?;
+        let currency = self.scheme(one.scheme).ok_or(Obstacle::Over)?.details.currency;
+        if one.state != MembershipState::Active {
+            return Err(Obstacle::Over);
+        } else if notice.declaration.cancels_at != Some(Ending::Term) || !notice.declaration.reason.is_empty() {
+            return Err(Obstacle::NeedsDecision);
+        }
+        self.plan_lapse(one, Money { amount: 0, currency })
+    }
+
+    fn plan_subscription(&self, order: &Order, refund: Option<RefundId>) -> Result<(Effect, Step), Obstacle> {
+        let cancelled = || self.cancelled_season_ticket(order, refund?);
+        let record = self.active_season_ticket(order).or_else(cancelled).ok_or(Obstacle::Over)?;
+        let is_whole = self.follows(rules_version::WHOLE_NOTICES);
+        if !record.seat.is_continuing && refund.is_none() && !is_whole {
+            return Ok((Effect::new(Money { amount: 0, ..order.total }, 0), Step::Nothing));
+        }
+        let cancel = CancelSubscription { season_ticket: record.seat.id, organization: None, refund };
+        let plan = self.plan_cancellation(&cancel, self.now_ms()).map_err(|_| Obstacle::NeedsDecision)?;
+        let split = plan.split(self).map_err(|_| Obstacle::NeedsDecision)?;
+        let mut effect = Effect::new(Money { amount: split.total(), ..order.total }, plan.ended_saving());
+        if is_whole {
+            let mut next = self.rights_after(record);
+            let renewed = next.find(|next| matches!(next.state, RightState::Ordered(_) | RightState::Kept(_)));
+            *effect.renewed_as = renewed.map(|next| next.package);
+            *effect.off_invoice = Some(split.set_off).filter(|amount| *amount > 0);
+        }
+        Ok((effect, Step::Cancel(cancel)))
+    }
+
     fn plan_gift(&self, order: &Order, received_at_ms: u64) -> Result<i64, Obstacle> {
         match self.withdrawal_status(order, received_at_ms).ok_or(Obstacle::NoRight)? {
             WithdrawalStatus::Open { refund } => Ok(refund),
@@ -126,13 +204,9 @@ impl State {
 
     fn plan_termination(&self, notice: &Termination, refund: RefundId) -> Result<(Effect, Step), Obstacle> {
         let order = notice.order.and_then(|id| self.order(id)).filter(|one| one.organization == notice.organization);
-        let (order, declaration) = (order.ok_or(Obstacle::Unmatched)?, &notice.declaration);
-        let effect = |amount, set_off| Effect {
-            refund: Money { amount, ..order.total },
-            set_off,
-            last_day_ms: None,
-            stays_member: false,
-        };
+        let Some(order) = order else { return self.plan_without_order(notice) };
+        let declaration = &notice.declaration;
+        let effect = |amount, set_off| Effect::new(Money { amount, ..order.total }, set_off);
         match (declaration.contract, declaration.cancels_at) {
             (_, Some(_)) if !declaration.reason.is_empty() => Err(Obstacle::NeedsDecision),
             (Contract::GiftVoucher, None) => {
@@ -147,24 +221,11 @@ impl State {
             (Contract::Membership, Some(Ending::Term)) => {
                 let (_, one) = self.only_membership(order)?;
                 let is_buyers = order.memberships().any(|(_, sold)| sold.id == one.id && !sold.is_gift);
-                let last = one.customer.filter(|_| is_buyers).and_then(|id| self.last_membership(id, one.scheme));
-                let last = last.ok_or(Obstacle::NeedsDecision)?;
-                let last_day_ms = last.days_ms().map(|[_, last_ms]| last_ms);
-                Ok((Effect { last_day_ms, ..effect(0, 0) }, Step::LetLapse(last.id)))
+                let own = Some(one).filter(|_| is_buyers).ok_or(Obstacle::NeedsDecision)?;
+                self.plan_lapse(own, Money { amount: 0, ..order.total })
             }
-            (Contract::Subscription, Some(ending @ (Ending::Term | Ending::Now))) => {
-                let cancelled = || self.cancelled_season_ticket(order, refund).filter(|_| ending == Ending::Now);
-                let seat = &self.active_season_ticket(order).or_else(cancelled).ok_or(Obstacle::Over)?.seat;
-                if !seat.is_continuing && ending == Ending::Term {
-                    return Ok((effect(0, 0), Step::Nothing));
-                }
-                let refund = (ending == Ending::Now).then_some(refund);
-                let cancel = CancelSubscription { season_ticket: seat.id, organization: None, refund };
-                let plan = self.plan_cancellation(&cancel, self.now_ms()).ok();
-                let figures = plan.and_then(|plan| Some((plan.split(self).ok()?.total(), plan.ended_saving())));
-                let (amount, set_off) = figures.ok_or(Obstacle::NeedsDecision)?;
-                Ok((effect(amount, set_off), Step::Cancel(cancel)))
-            }
+            (Contract::Subscription, Some(Ending::Term)) => self.plan_subscription(order, None),
+            (Contract::Subscription, Some(Ending::Now)) => self.plan_subscription(order, Some(refund)),
             (Contract::Membership | Contract::Subscription | Contract::GiftVoucher, Some(_)) => {
                 Err(Obstacle::NeedsDecision)
             }
@@ -177,30 +238,43 @@ impl State {
     }
 }
 
-/// Returns `None`, and changes nothing, if staff have to deal with the notice.
+/// The inner error says why nothing has changed: staff have to deal with the notice, or its refund is not the one that
+/// was shown.
 pub(super) fn carry_out(
     state: &mut State,
     cx: &mut Context,
     by: Actor,
     notice: &mut Termination,
     refund: RefundId,
-) -> Result<Option<Effect>, Rejection> {
-    let Some(id) = notice.order else { return Ok(None) };
-    let Declaration { contract, cancels_at, .. } = notice.declaration;
-    let reads_later_orders = contract == Contract::Membership && cancels_at.is_none();
-    let later = reads_later_orders.then(|| membership::later_orders(notice.organization, id));
-    state.require_in_memory([ArchiveKey::Order(id)].into_iter().chain(later.into_iter().flatten()))?;
-    let Ok((effect, step)) = state.plan_termination(notice, refund) else { return Ok(None) };
-    let order = refunds::find(state, id, None)?;
-    match step {
-        Step::WithdrawGift => drop(withdrawal::end_order(state, cx, by, &order, refund, None)?),
-        Step::RefundMembership(plan) => {
+    expected_refund: Option<i64>,
+) -> Result<Result<Effect, Conflict>, Rejection> {
+    if let Some(id) = notice.order {
+        let Declaration { contract, cancels_at, .. } = notice.declaration;
+        let reads_later_orders = contract == Contract::Membership && cancels_at.is_none();
+        let later = reads_later_orders.then(|| membership::later_orders(notice.organization, id));
+        state.require_in_memory([ArchiveKey::Order(id)].into_iter().chain(later.into_iter().flatten()))?;
+    }
+    let Ok((effect, step)) = state.plan_termination(notice, refund) else {
+        return Ok(Err(Conflict::TerminationNeedsStaff));
+    };
+    if expected_refund.is_some_and(|expected| expected != effect.refund.amount) {
+        return Ok(Err(Conflict::RefundChanged));
+    }
+    let order = notice.order.map(|id| refunds::find(state, id, None)).transpose()?;
+    let is_buyer = order.as_ref().is_some_and(|one| text::is_same_address(&one.buyer.email, &notice.declaration.sender.email));
+    if is_buyer && state.follows(rules_version::WHOLE_NOTICES) {
+        cx.acknowledged_order = notice.order;
+        *notice.refund = Some(refund);
+    }
+    match (step, order) {
+        (Step::WithdrawGift, Some(order)) => drop(withdrawal::end_order(state, cx, by, &order, refund, None)?),
+        (Step::RefundMembership(plan), Some(order)) => {
             membership::refund_line(state, cx, by, &order, refund, plan.line);
             notice.discounted_orders = plan.discounted_orders;
         }
-        Step::LetLapse(membership) => notices::cancel(state, cx, membership),
-        Step::Cancel(cancel) => cancelling::cancel(state, cx, by, &cancel)?,
-        Step::Nothing => {}
+        (Step::LetLapse(membership), _) => notices::set_cancelled(state, cx, membership, true),
+        (Step::Cancel(cancel), _) => cancelling::cancel(state, cx, by, &cancel)?,
+        (Step::WithdrawGift | Step::RefundMembership(_) | Step::Nothing, _) => {}
     }
-    Ok(Some(effect))
+    Ok(Ok(effect))
 }

@@ -1,6 +1,6 @@
 //! Terminations: notices that somebody withdraws from a contract (Article 11a of Directive 2011/83/EU) or cancels it
 //! (section 312k of the German Civil Code). Anybody can send one, and it counts from the moment it arrives. It is
-//! carried out if its order is beyond doubt and the buyer has proved who they are. The rest wait for staff.
+//! carried out if its contract is beyond doubt and the sender has proved who they are. The rest wait for staff.
 //!
 //! - `mod`: the record, and what happens to it
 //! - `effect`: which order is meant, and what carrying it out would do
@@ -9,6 +9,7 @@
 mod effect;
 mod membership;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -18,13 +19,14 @@ use crate::command::{Actor, ChangeTermination, DeclareTermination, TerminationCh
 use crate::finance::books::require_organization;
 use crate::finance::refunds;
 use crate::identity::accounts::check_email;
-use crate::ids::{OrderId, OrganizationId, TerminationId};
+use crate::ids::{MembershipId, OrderId, OrganizationId, RefundId, TerminationId};
 use crate::limits::{self, DAY_MS};
 use crate::messages::{self, MessageKind};
 use crate::selling::orders::{Buyer, placing};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table, owner};
+use crate::{Added, rules_version};
 pub use effect::{Effect, Obstacle};
 pub use membership::SetOff;
 
@@ -82,6 +84,10 @@ pub struct Termination {
     pub state: TerminationState,
     /// When it reached that state.
     pub since_ms: u64,
+    /// The membership that is meant, if its member has no order for it.
+    pub membership: Added<MembershipId, 13>,
+    /// The refund that its acknowledgement reports, instead of an e-mail of its own. There may have been none.
+    pub refund: Added<RefundId, 13>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -95,22 +101,35 @@ owner!(Terminations { all: Termination });
 pub(crate) struct TerminationIndex {
     by_organization: ChunkMap<(OrganizationId, TerminationId), ()>,
     by_expiry: ChunkMap<(u64, TerminationId), ()>,
-    open: ChunkMap<(OrganizationId, TerminationId), ()>,
+    by_sender: ChunkMap<(OrganizationId, u128, TerminationId), ()>,
+    /// By the id of the order or the membership.
+    by_contract: ChunkMap<(u128, TerminationId), ()>,
+    /// How many open ones have no proof, by whether they match a contract.
+    unproved: BTreeMap<(OrganizationId, bool), usize>,
 }
 
 impl Index<Termination> for TerminationIndex {
-    type Entry = (OrganizationId, TerminationId, Option<u64>);
+    type Entry = Arc<Termination>;
 
-    fn entry(id: TerminationId, one: &Arc<Termination>) -> Self::Entry {
-        let is_open = one.state == TerminationState::Open;
-        (one.organization, id, (!is_open).then(|| one.since_ms.saturating_add(limits::TERMINATION_KEPT_MS)))
+    fn entry(_: TerminationId, one: &Arc<Termination>) -> Self::Entry {
+        one.clone()
     }
 
-    fn set(&mut self, &(organization, id, until_ms): &Self::Entry, is_present: bool) {
+    fn set(&mut self, one: &Self::Entry, is_present: bool) {
+        let Termination { id, organization, .. } = **one;
         self.by_organization.set((organization, id), (), is_present);
-        match until_ms {
-            Some(until_ms) => self.by_expiry.set((until_ms, id), (), is_present),
-            None => self.open.set((organization, id), (), is_present),
+        if let Some(sender) = text::address_key(&one.declaration.sender.email) {
+            self.by_sender.set((organization, sender, id), (), is_present);
+        }
+        if let Some(contract) = one.contract_key() {
+            self.by_contract.set((contract, id), (), is_present);
+        }
+        if one.state != TerminationState::Open {
+            self.by_expiry.set((one.since_ms.saturating_add(limits::TERMINATION_KEPT_MS), id), (), is_present);
+        } else if !one.is_proved {
+            let count = self.unproved.entry((organization, one.is_matched())).or_default();
+            *count = if is_present { *count + 1 } else { count.saturating_sub(1) };
+            self.unproved.retain(|_, count| *count > 0);
         }
     }
 }
@@ -137,7 +156,17 @@ impl Termination {
             discounted_orders: Vec::new(),
             state: TerminationState::Open,
             since_ms: now_ms,
+            membership: c.membership,
+            refund: Added(None),
         }
+    }
+
+    fn contract_key(&self) -> Option<u128> {
+        self.order.map(|id| id.0).or(self.membership.map(|id| id.0))
+    }
+
+    fn is_matched(&self) -> bool {
+        self.contract_key().is_some()
     }
 
     fn store(self, state: &mut State, cx: &mut Context, new: TerminationState) {
@@ -152,15 +181,20 @@ impl Termination {
     }
 }
 
-fn check_room(state: &State, c: &DeclareTermination, now_ms: u64) -> Result<(), Rejection> {
-    let is_same_senders = |one: &&Arc<Termination>| {
-        now_ms < one.received_at_ms.saturating_add(DAY_MS)
-            && text::is_same_address(&one.declaration.sender.email, &c.declaration.sender.email)
-    };
-    let all = || state.terminations_of(c.organization);
-    let has_room = all().count() < limits::TERMINATIONS_MAX
-        && all().filter(is_same_senders).count() < limits::TERMINATIONS_PER_DAY_MAX;
-    if has_room { Ok(()) } else { Err(Conflict::TooManyTerminations.into()) }
+/// Strangers can use up only the room for notices without proof, so they never keep a proved sender out.
+fn has_room(state: &State, new: &Termination) -> bool {
+    let is_recent = |one: &&Arc<Termination>| new.since_ms < one.received_at_ms.saturating_add(DAY_MS);
+    let from_sender = state.terminations_from(new.organization, &new.declaration.sender.email).filter(is_recent);
+    if !state.follows(rules_version::WHOLE_NOTICES) {
+        return state.terminations_of(new.organization).count() < limits::TERMINATIONS_MAX
+            && from_sender.count() < limits::TERMINATIONS_PER_DAY_MAX;
+    } else if new.is_proved {
+        let same = new.contract_key().into_iter().flat_map(|key| state.terminations_about(key)).filter(is_recent);
+        return same.filter(|one| one.is_proved).count() < limits::TERMINATIONS_PER_DAY_MAX;
+    }
+    let open = state.terminations.all.index().unproved.get(&(new.organization, new.is_matched()));
+    open.is_none_or(|open| *open < limits::TERMINATIONS_MAX)
+        && from_sender.filter(|one| !one.is_proved).count() < limits::TERMINATIONS_PER_DAY_MAX
 }
 
 pub(crate) fn declare(
@@ -174,9 +208,12 @@ pub(crate) fn declare(
     if state.termination(c.id).is_some() {
         return Ok(c.id);
     }
-    check_room(state, c, cx.now_ms)?;
     let mut termination = Termination::new(c, cx.now_ms);
-    let effect = c.refund.map(|refund| effect::carry_out(state, cx, by, &mut termination, refund)).transpose()?;
+    if !has_room(state, &termination) {
+        return Err(Conflict::TooManyTerminations.into());
+    }
+    let carry_out = |refund| effect::carry_out(state, cx, by, &mut termination, refund, *c.expected_refund);
+    let effect = c.refund.map(carry_out).transpose()?.map(Result::ok);
     termination.store(state, cx, effect.flatten().map_or(TerminationState::Open, TerminationState::CarriedOut));
     Ok(c.id)
 }
@@ -186,14 +223,22 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, by: Actor, c: &ChangeT
     let mut termination = Termination::clone(found.ok_or(Rejection::NotFound(Resource::Termination))?);
     let new = match (c.change, termination.state) {
         (TerminationChange::CarryOut(refund), TerminationState::Open) => {
-            let effect = effect::carry_out(state, cx, by, &mut termination, refund)?;
-            TerminationState::CarriedOut(effect.ok_or(Conflict::TerminationNeedsStaff)?)
+            let effect = effect::carry_out(state, cx, by, &mut termination, refund, *c.expected_refund)??;
+            termination.is_proved |= c.organization.is_none() && state.follows(rules_version::WHOLE_NOTICES);
+            TerminationState::CarriedOut(effect)
+        }
+        (TerminationChange::DiscardUnmatched, _) => {
+            for one in state.unmatched_terminations(termination.organization, c.id).cloned().collect::<Vec<_>>() {
+                Termination::clone(&one).store(state, cx, TerminationState::Closed);
+            }
+            return Ok(());
         }
         (TerminationChange::Close, TerminationState::Open) => TerminationState::Closed,
         (TerminationChange::Reopen, TerminationState::Closed) => TerminationState::Open,
         (TerminationChange::Match(order), TerminationState::Open) => {
             refunds::find(state, order, Some(termination.organization))?;
             termination.is_proved &= termination.order.replace(order) == Some(order);
+            *termination.membership = None;
             TerminationState::Open
         }
         (TerminationChange::RefundSetOff { refund, is_all }, TerminationState::CarriedOut(mut effect)) => {
@@ -237,13 +282,33 @@ impl State {
         self.terminations.all.get(&id)
     }
 
-    pub(crate) fn open_cancellations_of_subscriptions(
+    fn terminations_about(&self, contract: u128) -> impl Iterator<Item = &Arc<Termination>> {
+        let range = (contract, TerminationId(0))..=(contract, TerminationId(u128::MAX));
+        self.terminations.all.index().by_contract.range(range).filter_map(|((_, id), ())| self.termination(*id))
+    }
+
+    pub fn terminations_of_order(&self, order: OrderId) -> impl Iterator<Item = &Arc<Termination>> {
+        self.terminations_about(order.0).filter(move |one| one.order == Some(order))
+    }
+
+    pub(crate) fn terminations_from(
         &self,
         organization: OrganizationId,
+        email: &str,
+    ) -> impl Iterator<Item = &Arc<Termination>> + use<'_> {
+        let sender = text::address_key(email).unwrap_or_default();
+        let range = (organization, sender, TerminationId(0))..=(organization, sender, TerminationId(u128::MAX));
+        self.terminations.all.index().by_sender.range(range).filter_map(|((.., id), ())| self.termination(*id))
+    }
+
+    /// The open ones up to `last` that match no contract.
+    pub fn unmatched_terminations(
+        &self,
+        organization: OrganizationId,
+        last: TerminationId,
     ) -> impl Iterator<Item = &Arc<Termination>> {
-        let range = (organization, TerminationId(0))..=(organization, TerminationId(u128::MAX));
-        let open = self.terminations.all.index().open.range(range).filter_map(|((_, id), ())| self.termination(*id));
-        open.filter(|one| one.declaration.contract == Contract::Subscription && one.declaration.cancels_at.is_some())
+        let earlier = self.terminations_of(organization).take_while(move |one| one.id <= last);
+        earlier.filter(|one| one.state == TerminationState::Open && !one.is_matched())
     }
 
     /// Oldest first.

@@ -94,9 +94,9 @@ pub(crate) fn remove_messages(state: &mut State, cx: &mut Context, customer: Cus
     }
 }
 
-/// It runs to its end, and the member is not asked to renew.
-pub(crate) fn cancel(state: &mut State, cx: &mut Context, id: MembershipId) {
-    state.memberships.all.update(&mut cx.journal, id, |one| *one.is_cancelled = Some(()));
+/// One that is cancelled runs to its end, and the member is not asked to renew.
+pub(crate) fn set_cancelled(state: &mut State, cx: &mut Context, id: MembershipId, is_cancelled: bool) {
+    state.memberships.all.update(&mut cx.journal, id, |one| *one.is_cancelled = is_cancelled.then_some(()));
 }
 
 /// After a restore, a membership may have been renewed without this cluster knowing it yet.

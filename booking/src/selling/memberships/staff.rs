@@ -99,6 +99,11 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeMembership) 
                 period.start_before_merge_ms = None;
             }
         }
+        (MembershipChange::SetCancelled(is_cancelled), Active) => {
+            let last = membership.customer.and_then(|id| state.last_membership(id, membership.scheme));
+            notices::set_cancelled(state, cx, last.ok_or(Conflict::MembershipNotActive)?.id, is_cancelled);
+            return Ok(());
+        }
         (MembershipChange::SendCard, Active) => {
             let member = membership.customer.and_then(|id| state.customer(id));
             member.filter(|member| !member.details.emails.is_empty()).ok_or(Conflict::NoEmailAddress)?;

@@ -1,5 +1,6 @@
 //! Cancels a continuing subscription, which its subscriber may do at any time: at once with a refund of the remaining
 //! dates, or for the end of the season. Evenings that are kept of a season that ends early cost their single price.
+//! Any other subscription can be cancelled for the end of its season, which gives up the next.
 
 use std::sync::Arc;
 
@@ -84,7 +85,8 @@ impl State {
         // Whoever has cancelled for the end of the season may still give up its remaining dates.
         let has_ended = record.state == SeasonTicketState::Ended;
         let may_end_early = c.refund.is_some() && self.follows(rules_version::SEASON_TERMS);
-        if !record.seat.is_continuing || (has_ended && !may_end_early) {
+        let ends_with_season = c.refund.is_none() && self.follows(rules_version::WHOLE_NOTICES);
+        if !(record.seat.is_continuing || ends_with_season) || (has_ended && !may_end_early) {
             return Err(Conflict::NotContinuing.into());
         }
         let order = refunds::find(self, record.order, None)?;

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::PackageDates;
 use super::renewal::{SeatRight, keeping, rights};
+use crate::catalogue::ShowtimeState;
 use crate::catalogue::plans::{Plan, attribute};
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{ReplaceCard, SetSeasonTicket};
@@ -87,6 +88,8 @@ pub struct SeasonTicket {
     pub presale_orders: Added<Vec<(OrderId, ShowtimeId)>, 12>,
     /// What the whole season cost when it was sold, in minor units.
     pub price: Added<i64, 12>,
+    /// Whether it takes the place of its customer's offer in the package. If empty, the number of seats decides.
+    pub replaces_offer: Added<bool, 13>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -187,6 +190,7 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
                 state: now,
                 card_generation: old.as_ref().map_or(0, |old| old.card_generation),
                 presale_orders: old.as_ref().map(|old| old.presale_orders.clone()).unwrap_or_default(),
+                replaces_offer: old.as_ref().map(|old| old.replaces_offer).unwrap_or_default(),
                 since_ms: old.map_or_else(|| state.subscriber_since_ms(seat, order), |old| old.since_ms),
                 language: order.buyer.language.clone(),
                 price: Added(price),
@@ -228,6 +232,10 @@ pub(super) fn link(state: &mut State, cx: &mut Context, id: SeasonTicketId, righ
     state.packages.season_tickets.update(&mut cx.journal, id, |record| {
         (record.seat.right, record.since_ms) = (Some(right.id), right.since_ms);
     });
+}
+
+pub(crate) fn set_replaces_offer(state: &mut State, cx: &mut Context, id: SeasonTicketId, replaces: bool) {
+    state.packages.season_tickets.update(&mut cx.journal, id, |record| *record.replaces_offer = Some(replaces));
 }
 
 pub(crate) fn note_presale(state: &mut State, cx: &mut Context, id: SeasonTicketId, bought: (OrderId, ShowtimeId)) {
@@ -308,6 +316,22 @@ impl State {
         near.take_while(|one| one.seat.id.0 <= record.seat.id.0 | mask)
             .filter(|one| one.order == record.order)
             .collect()
+    }
+
+    /// Whether its holder counts as a subscriber. One who has left without giving up the remaining dates does so until
+    /// the season is over.
+    pub fn is_subscribed(&self, record: &SeasonTicket, now_ms: u64) -> bool {
+        if record.state != SeasonTicketState::Ended || !self.follows(rules_version::FOLLOWING_RIGHTS) {
+            return record.state == SeasonTicketState::Active;
+        }
+        let Some(order) = self.order_in_memory(record.order) else { return false };
+        let is_ahead = |ticket: &&Ticket| {
+            let date = self.showtime_of(order, ticket);
+            date.is_ok_and(|date| date.details.state != ShowtimeState::Cancelled && date.details.starts_at_ms > now_ms)
+        };
+        let has_given_up = was_given_up(self, order, record.seat.id);
+        let mut ahead = order.tickets_of(record.seat.id).filter(is_ahead);
+        ahead.any(|ticket| !has_given_up || (ticket.is_paid_for() && ticket.holder.is_none()))
     }
 
     /// Whether every evening of a season ticket's party has been given up for a refund.

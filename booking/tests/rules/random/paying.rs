@@ -61,6 +61,7 @@ impl Generator {
             consent: Added(None),
             lines: Added(None),
             campaign: Added(None),
+            replaces_offer: Added(None),
         }))
     }
 

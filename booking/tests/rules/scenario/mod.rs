@@ -330,6 +330,7 @@ impl Runner {
                 consent: Added(None),
                 lines: Added(None),
                 campaign: Added(None),
+                replaces_offer: Added(None),
             })),
             "reseat" => self.reseat_command(staff, arguments),
             "block" => {

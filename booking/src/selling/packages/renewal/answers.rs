@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::rights::{self, Origin};
 use super::seating::Seating;
 use super::telling::Telling;
-use super::{News, RenewalTerms, RightState, SeatMove, SeatRight, Wish, keeping, moving, waitlist, wishes};
+use super::{News, RenewalTerms, RightState, SeatMove, SeatRight, Wish, keeping, moving, rollover, waitlist, wishes};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, AnswerRight};
 use crate::rules_version;
@@ -75,11 +75,19 @@ impl State {
 }
 
 pub(super) fn give_up(state: &mut State, cx: &mut Context, right: &SeatRight) {
-    if matches!(right.state, RightState::Open | RightState::Moving(_) | RightState::Paused) {
+    let is_acknowledged = cx.acknowledged_order.is_some() && cx.acknowledged_order == right.former_order(state);
+    if matches!(right.state, RightState::Open | RightState::Moving(_) | RightState::Paused) && !is_acknowledged {
         right.notify(state, cx, News::Ended);
     }
     right.clone().enter(state, cx, RightState::Ended);
     waitlist::offer_seats_of(state, cx, right);
+    // A pause may have been carried over already.
+    let is_pause = right.state == RightState::Paused && state.follows(rules_version::FOLLOWING_RIGHTS);
+    let own = right.customer.filter(|_| is_pause).into_iter().flat_map(|id| state.rights_of_customer(id));
+    let later = own.filter(|later| later.id == rollover::id_after(right, later.package));
+    for later in later.filter(|later| state.choices(later, true, cx.now_ms).end).cloned().collect::<Vec<_>>() {
+        give_up(state, cx, &SeatRight { is_continuing: false, ..SeatRight::clone(&later) });
+    }
 }
 
 fn undo(state: &mut State, cx: &mut Context, mut right: SeatRight, terms: RenewalTerms) -> Result<(), Rejection> {

@@ -6,6 +6,7 @@
 //! - `mod`: a package's renewal, with its terms and phases
 //! - `rights`, `seating`: the record, and finding and blocking its places
 //! - `rollover`, `importing`: where rights come from
+//! - `following`: how a right follows its party's season tickets and purchases
 //! - `answers`, `keeping`: what subscribers decide, and the order that follows
 //! - `telling`: whether a subscriber knows of their offer
 //! - `recovering`: seats that a renewal would otherwise lose
@@ -16,6 +17,7 @@
 //! - `tick`: the work that is done in batches, and the deadlines
 
 pub(crate) mod answers;
+pub(crate) mod following;
 pub(crate) mod importing;
 pub(crate) mod keeping;
 pub(crate) mod moving;
@@ -36,6 +38,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 pub use answers::{Answer, Choices};
+pub use following::Basis;
 pub use importing::ImportedSubscriber;
 pub use moving::SeatMove;
 pub use offers::{Offers, RightOffer};

@@ -4,7 +4,7 @@
 use itertools::Itertools as _;
 
 use super::seating::{Places, Seating, places_of, seats_and_areas};
-use super::{News, RightState, SeatMove, SeatRight, moving};
+use super::{News, RightState, SeatMove, SeatRight, following, moving};
 use crate::catalogue::Showtime;
 use crate::command::{Actor, AreaQuantity};
 use crate::ids::{RightId, ShowtimeId};
@@ -88,6 +88,13 @@ pub(crate) fn follow_refund(state: &mut State, cx: &mut Context, order: &Order, 
         for right in moving::reseat(state, cx, package, &[own]).unwrap_or_default() {
             right.offer(state, cx, News::Invited);
         }
+    }
+    let bought = order.season_seats().iter().filter(|seat| seat.right.is_none());
+    let replaced = bought.filter_map(|seat| state.seat_right(state.season_ticket(seat.id)?.seat.right?));
+    let replaced = replaced.filter(|right| right.state == RightState::Cancelled(order.id));
+    let replaced = replaced.filter(|_| state.follows(rules_version::FOLLOWING_RIGHTS));
+    for right in replaced.unique_by(|right| right.id).map(|right| SeatRight::clone(right)).collect_vec() {
+        following::reopen(state, cx, right);
     }
 }
 

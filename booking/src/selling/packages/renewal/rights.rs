@@ -6,11 +6,11 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{FIRST, Rank, RenewalTerms, ToldState, Wish, answers, keeping, seating, waitlist};
+use super::{Basis, FIRST, Rank, RenewalTerms, ToldState, Wish, answers, keeping, seating, waitlist};
 use crate::catalogue::blocks;
 use crate::command::change::Change;
 use crate::command::rejection::{Rejection, Resource};
-use crate::finance::terminations::Termination;
+use crate::finance::terminations::{Contract, Declaration, TerminationState};
 use crate::ids::{
     BlockId, CustomerId, HoldId, MessageId, OrderId, OrganizationId, PackageId, RightId, SeasonTicketId, ShowtimeId,
     VenueId,
@@ -143,6 +143,8 @@ pub struct SeatRight {
     pub missing_dates: Added<Vec<ShowtimeId>, 12>,
     /// It was imported as paid, and becomes an order instead of an offer once it has its seats.
     pub is_paid_elsewhere: Added<(), 12>,
+    /// Only for one that comes from season tickets.
+    pub basis: Added<Basis, 13>,
 }
 
 /// What a message about a right says. Append-only.
@@ -249,6 +251,7 @@ impl SeatRight {
             season_price: Added(None),
             missing_dates: Added(None),
             is_paid_elsewhere: Added(None),
+            basis: Added(None),
         }
     }
 
@@ -275,7 +278,7 @@ impl SeatRight {
     }
 
     /// Notes what the party has paid for the season before. Somebody who is new to it agrees to the first offer.
-    fn note_agreed_price(&mut self, state: &State) {
+    pub(super) fn note_agreed_price(&mut self, state: &State) {
         let Origin::Season(first) = self.origin else {
             *self.agreed = *self.season_price;
             return;
@@ -289,22 +292,20 @@ impl SeatRight {
         self.is_continuing &= self.agreed.is_some();
     }
 
-    /// Whether it would be invoiced, but its holder has sent a cancellation that staff have not dealt with yet.
+    /// Whether its holder has sent a cancellation that staff have not dealt with yet. Until then, it is neither
+    /// reminded nor invoiced.
     pub fn has_open_cancellation(&self, state: &State) -> bool {
-        if self.state != RightState::Open || !self.continues(state) {
+        if self.state != RightState::Open || !(self.continues(state) || state.follows(rules_version::FOLLOWING_RIGHTS))
+        {
             return false;
         }
-        let order = if let Origin::Season(first) = self.origin {
-            state.season_ticket(first).map(|one| one.order)
-        } else {
-            None
-        };
-        let customer = self.customer.and_then(|id| state.customer(id));
-        let is_theirs = |notice: &Termination| match notice.order {
-            Some(meant) => Some(meant) == order,
-            None => customer.is_some_and(|customer| customer.details.has_email(&notice.declaration.sender.email)),
-        };
-        state.open_cancellations_of_subscriptions(self.organization).any(|notice| is_theirs(notice))
+        let matched = self.former_order(state).into_iter().flat_map(|order| state.terminations_of_order(order));
+        let emails = self.customer.and_then(|id| state.customer(id)).into_iter().flat_map(|one| &one.details.emails);
+        let unmatched = emails.flat_map(|email| state.terminations_from(self.organization, email));
+        matched.chain(unmatched.filter(|notice| notice.order.is_none())).any(|notice| {
+            let Declaration { contract, cancels_at, .. } = notice.declaration;
+            notice.state == TerminationState::Open && contract == Contract::Subscription && cancels_at.is_some()
+        })
     }
 
     /// Whether it should have been renewed on invoice, but could not be ordered.
@@ -425,7 +426,7 @@ pub(crate) fn find(state: &State, id: RightId, organization: Option<Organization
     Ok(SeatRight::clone(right))
 }
 
-/// Runs when a season ticket was ended or brought back. A party that has none left gives up the next season too.
+/// Runs when a season ticket was ended or brought back. Later rules leave the next season to `following`.
 pub(crate) fn follow_party(state: &mut State, cx: &mut Context, id: SeasonTicketId) {
     let Some(record) = state.season_ticket(id).cloned() else { return };
     let has_ended = state.party_of(&record).iter().all(|one| one.state == SeasonTicketState::Ended);
@@ -434,7 +435,9 @@ pub(crate) fn follow_party(state: &mut State, cx: &mut Context, id: SeasonTicket
     if let Some(right) = record.seat.right.and_then(|id| state.seat_right(id)).filter(|right| right.state == from) {
         SeatRight::clone(right).enter(state, cx, to);
     }
-    if has_ended {
+    if state.follows(rules_version::FOLLOWING_RIGHTS) {
+        waitlist::wake(state, cx, record.seat.package);
+    } else if has_ended {
         let next = state.rights_after(&record).filter(|right| state.choices(right, true, cx.now_ms).end);
         for right in next.map(|right| SeatRight::clone(right)).collect::<Vec<_>>() {
             answers::give_up(state, cx, &SeatRight { is_continuing: false, ..right });

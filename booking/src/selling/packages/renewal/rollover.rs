@@ -7,8 +7,8 @@ use itertools::Itertools as _;
 
 use super::rights::Origin;
 use super::seating::{Seated, Seating, best_seats};
-use super::{Obstacle, Rank, Renewal, RightState, SeatRight};
-use crate::ids::{RightId, SeasonTicketId};
+use super::{Basis, Obstacle, Rank, Renewal, RightState, SeatRight};
+use crate::ids::{PackageId, RightId, SeasonTicketId};
 use crate::selling::orders::TicketPlace;
 use crate::selling::packages::{SeasonTicket, SeasonTicketState, season_tickets};
 use crate::state::{Context, State};
@@ -26,21 +26,16 @@ pub(super) fn secure(state: &mut State, cx: &mut Context, mut right: SeatRight, 
 }
 
 /// The season tickets of the new package that a party has already: from a renewal that was restored, or from a purchase
-/// that takes the place of one. Fewer and other seats than the party's own are an addition, such as one for a friend.
+/// that takes the place of one.
 fn already_bought(state: &State, right: &SeatRight) -> Option<Vec<Arc<SeasonTicket>>> {
-    let bought = right.customer.into_iter().flat_map(|id| state.season_tickets_of_customer(id));
-    let bought = bought.filter(|one| one.seat.package == right.package && one.seat.right.is_none());
-    let mut parties = bought.filter(|one| one.state == SeasonTicketState::Active).map(|one| state.party_of(one));
-    let party = match state.season_ticket_of_right(right.id) {
-        Some(renewed) => state.party_of(renewed),
-        None => parties
-            .find(|party| party.len() >= right.seats.len() || party.iter().any(|one| right.has_seat(&one.seat)))?,
-    };
-    Some(party.into_iter().cloned().collect())
+    match state.season_ticket_of_right(right.id) {
+        Some(renewed) => Some(state.party_of(renewed).into_iter().cloned().collect()),
+        None => right.replaced_by(state, SeasonTicketState::Active),
+    }
 }
 
 /// Stores a right as one that these season tickets have renewed.
-fn keep(state: &mut State, cx: &mut Context, mut right: SeatRight, party: &[Arc<SeasonTicket>]) {
+pub(super) fn keep(state: &mut State, cx: &mut Context, mut right: SeatRight, party: &[Arc<SeasonTicket>]) {
     let Some(order) = party.first().map(|first| first.order) else { return };
     let has = |wanted| party.iter().any(|one| one.state == wanted);
     let new = match (has(SeasonTicketState::Pending), has(SeasonTicketState::Active)) {
@@ -89,13 +84,15 @@ pub(super) fn next_party(
         |one: &&Arc<SeasonTicket>| state.party_of(one).first().is_some_and(|first| first.seat.id == one.seat.id);
     let first = state.season_tickets_in_from(renewal.follows?, from).find(is_first)?.clone();
     let running = state.party_of(&first).into_iter().filter(|one| one.state == SeasonTicketState::Active);
-    let seats: Box<[_]> = running.map(|one| one.seat.clone()).collect();
+    let running = running.cloned().collect_vec();
+    let seats: Box<[_]> = running.iter().map(|one| one.seat.clone()).collect();
     if !seats.is_empty() {
         let id = RightId(digest::hash((renewal.package, first.seat.id)));
         let new =
             SeatRight::new(id, (renewal.organization, renewal.package), Origin::Season(first.seat.id), first.since_ms);
         let (customer, language, is_continuing) = (first.customer, first.language.clone(), first.seat.is_continuing);
-        add(state, cx, SeatRight { customer, language, seats, is_continuing, ..new });
+        let basis = Added(state.follows(rules_version::FOLLOWING_RIGHTS).then(|| Basis::of(&running)));
+        add(state, cx, SeatRight { customer, language, seats, is_continuing, basis, ..new });
     }
     Some(SeasonTicketId(first.seat.id.0.checked_add(1)?))
 }
@@ -104,7 +101,7 @@ pub(super) fn next_party(
 pub(super) fn next_right(state: &mut State, cx: &mut Context, renewal: &Renewal, from: Rank) -> Option<Rank> {
     let goes_on = |old: &&Arc<SeatRight>| matches!(old.state, RightState::Paused | RightState::Waiting(_));
     let old = state.rights_in_from(renewal.follows?, from).find(goes_on)?.clone();
-    let id = RightId(digest::hash((renewal.package, old.id)));
+    let id = id_after(&old, renewal.package);
     let new = SeatRight::new(id, (renewal.organization, renewal.package), Origin::Pause, old.since_ms);
     let new = SeatRight { customer: old.customer, language: old.language.clone(), ..new };
     if old.state == RightState::Paused {
@@ -116,6 +113,11 @@ pub(super) fn next_right(state: &mut State, cx: &mut Context, renewal: &Renewal,
         SeatRight { origin: Origin::Waitlist, ..new }.enter(state, cx, old.state.clone());
     }
     Some(after(old.rank()))
+}
+
+/// The id of the right that a pause or a place on the waitlist becomes in a later package.
+pub(super) fn id_after(old: &SeatRight, package: PackageId) -> RightId {
+    RightId(digest::hash((package, old.id)))
 }
 
 pub(super) const fn after((since_ms, id): Rank) -> Rank {

@@ -7,7 +7,7 @@ use super::{
 use crate::command::Actor;
 use crate::ids::PackageId;
 use crate::operations::backups::lost_changes::{self, Parent};
-use crate::selling::packages::holding;
+use crate::selling::packages::{SeasonTicketState, holding};
 use crate::state::{Context, State};
 use crate::{limits, rules_version};
 
@@ -112,7 +112,9 @@ fn work_on(state: &mut State, cx: &mut Context, mut renewal: Renewal) {
 /// Returns how heavy it was.
 fn fall_due(state: &mut State, cx: &mut Context, mut right: SeatRight, terms: RenewalTerms) -> usize {
     holding::expire_due(state, cx, right.package);
-    if restoring::is_in_doubt(state, &right) || right.has_open_cancellation(state) {
+    let awaits_payment = state.follows(rules_version::FOLLOWING_RIGHTS)
+        && right.replaced_by(state, SeasonTicketState::Pending).is_some();
+    if awaits_payment || restoring::is_in_doubt(state, &right) || right.has_open_cancellation(state) {
         right.due_ms = Some(cx.now_ms + limits::DAY_MS);
         right.enter(state, cx, RightState::Open);
         return HEAVY;

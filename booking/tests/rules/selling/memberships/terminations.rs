@@ -29,6 +29,8 @@ impl BoxOffice {
             order: Some(order),
             refund: Some(RefundId(self.next_id())),
             received_at_ms: None,
+            membership: Added(None),
+            expected_refund: Added(None),
         }
     }
 
@@ -52,7 +54,7 @@ impl BoxOffice {
     }
 
     fn change_notice(&mut self, id: TerminationId, change: TerminationChange) -> Result<TerminationState, Rejection> {
-        self.apply(ChangeTermination { id, organization: Some(SHOP), change }.into_command())?;
+        self.apply(ChangeTermination { id, organization: Some(SHOP), change, expected_refund: Added(None) }.into_command())?;
         Ok(self.fixture.state.termination(id).unwrap().state)
     }
 }
@@ -115,7 +117,7 @@ fn staff_match_a_notice_and_somebody_with_a_second_period_stays_a_member() {
     let id = notice.id;
     assert_eq!(office.declare(notice), Err(Obstacle::Unmatched));
     office.change_notice(id, TerminationChange::Match(first.id)).unwrap();
-    let effect = Effect { refund: euros(PRICE), set_off: 0, last_day_ms: None, stays_member: true };
+    let effect = Effect { stays_member: true, ..Effect::new(euros(PRICE), 0) };
     assert_eq!(
         office.change_notice(id, TerminationChange::CarryOut(RefundId(1))),
         Ok(TerminationState::CarriedOut(effect))
@@ -171,12 +173,7 @@ fn a_notice_without_proof_counts_from_its_arrival_and_changes_nothing_until_it_i
     assert_eq!(office.change_notice(id, carry_out), Ok(TerminationState::Closed));
     assert_eq!(office.change_notice(id, TerminationChange::Reopen), Ok(TerminationState::Open));
     assert_eq!(office.latest(order.id).refunded_amount(), 0);
-    let done = TerminationState::CarriedOut(Effect {
-        refund: euros(PRICE),
-        set_off: 0,
-        last_day_ms: None,
-        stays_member: false,
-    });
+    let done = TerminationState::CarriedOut(Effect::new(euros(PRICE), 0));
     for _ in 0..2 {
         assert_eq!((office.change_notice(id, carry_out), office.latest(order.id).refunded_amount()), (Ok(done), PRICE));
     }
@@ -200,7 +197,7 @@ fn a_cancelled_membership_runs_to_its_end_without_a_reminder() {
     );
     assert_eq!(
         office.declare(notice),
-        Ok(Effect { refund: euros(0), set_off: 0, last_day_ms: Some(last_day_ms), stays_member: false })
+        Ok(Effect { last_day_ms: Some(last_day_ms), ..Effect::new(euros(0), 0) })
     );
     office.advance(350 * DAY_MS);
     assert!(office.fixture.state.is_running(&office.memberships()[0], office.fixture.now_ms));
@@ -232,14 +229,39 @@ fn an_order_is_matched_only_beyond_doubt() {
 }
 
 #[test]
-fn one_address_can_send_only_so_many_notices_in_a_day() {
+fn strangers_cannot_keep_a_proved_sender_out_and_staff_discard_their_notices_together() {
     let mut office = BoxOffice::with_friends();
     let order = office.order_paid("ada", &[], Some(false));
-    let mut send = |days: u64| {
-        office.advance(days * DAY_MS);
-        let notice = DeclareTermination { order: None, ..office.notice(order.id, Contract::Subscription, None) };
-        office.as_buyer(notice).map(drop)
+    let send = |office: &mut BoxOffice| {
+        let notice = office.notice(order.id, Contract::Subscription, None);
+        office.as_buyer(DeclareTermination { order: None, refund: None, ..notice }).map(drop)
     };
-    assert_eq!([0; 10].map(&mut send), [const { Ok(()) }; 10]);
-    assert_eq!([0, 1].map(send), [Err(Conflict::TooManyTerminations.into()), Ok(())]);
+    assert_eq!([(); 10].map(|()| send(&mut office)), [const { Ok(()) }; 10]);
+    assert_eq!(send(&mut office), Err(Conflict::TooManyTerminations.into()));
+    let own = office.notice(order.id, Contract::Membership, Some(Ending::Now));
+    assert_eq!(office.declare(own.clone()), Err(Obstacle::NeedsDecision));
+    office.advance(DAY_MS);
+    assert_eq!(send(&mut office), Ok(()));
+
+    office.change_notice(own.id, TerminationChange::DiscardUnmatched).unwrap();
+    let is_open = office.fixture.state.terminations_of(SHOP).map(|one| one.state == TerminationState::Open);
+    assert_eq!(is_open.collect::<Vec<_>>(), [[false; 10].as_slice(), &[true; 2]].concat(), "her own and a later one");
+}
+
+#[test]
+fn a_refund_that_differs_from_the_one_shown_waits_to_be_confirmed() {
+    let mut office = BoxOffice::with_friends();
+    let order = office.order_paid("ada", &[], Some(false));
+    office.book("ada", SHOW, 1);
+    let notice = office.notice(order.id, Contract::Membership, None);
+    let id = notice.id;
+    office.as_buyer(DeclareTermination { expected_refund: Added(Some(PRICE)), ..notice }).unwrap();
+    assert_eq!(office.fixture.state.termination(id).unwrap().state, TerminationState::Open);
+    let mut confirm = |shown| {
+        let change = TerminationChange::CarryOut(RefundId(1));
+        let reply = office.as_buyer(ChangeTermination { id, organization: None, change, expected_refund: Added(Some(shown)) });
+        (reply.map(drop), office.latest(order.id).refunded_amount())
+    };
+    assert_eq!(confirm(PRICE), (Err(Conflict::RefundChanged.into()), 0));
+    assert_eq!(confirm(PRICE - 900), (Ok(()), PRICE - 900));
 }

@@ -2,12 +2,14 @@
 //!
 //! - `examples`: single cases
 //! - `telling`: nobody lapses or is invoiced untold; letters
+//! - `leaving`: a right follows its season tickets, purchases and notices
 //! - `recovering`: dates that are called off, undoing at the desk, late transfers
 //! - `restores`: law 9 for renewals, swaps, households and gift memberships
 //! - `random`: subscribers, staff and time act over three seasons
 //! - `swaps`: the swap round against a search of all possible results
 
 mod examples;
+mod leaving;
 mod random;
 mod recovering;
 mod restores;
@@ -101,10 +103,14 @@ struct Theatre {
 
 impl Theatre {
     fn new(seasons: usize, edit: impl Fn(usize, &mut PackageDetails)) -> Self {
+        Self::in_office(BoxOffice::with_dated_ids(), seasons, edit)
+    }
+
+    fn in_office(mut office: BoxOffice, seasons: usize, edit: impl Fn(usize, &mut PackageDetails)) -> Self {
         let special = [(WHEELCHAIR, vec![10])];
         let row = |label, category, special| RowSpec { section: label, label, seats: 10, category, gap: None, special };
         let rows = [row("A", "front", &[]), row("B", "back", &special), row("C", "back", &special)];
-        let (mut office, hall) = (BoxOffice::with_dated_ids(), plan(HALL, SHOP, VenueId(1), &rows, &[]));
+        let hall = plan(HALL, SHOP, VenueId(1), &rows, &[]);
         office.is_strict = false;
         office.set_invoicing(TaxRounding::PerTicket);
         for season in 0..seasons {

@@ -1,15 +1,17 @@
 //! Subscribers, buyers, staff and time act at random over three seasons. Between them, customers are merged and erased,
 //! and orders archived. `telling` checks at every tick that nobody lapses or is invoiced untold.
+//! Only an offer is sent, reminded of and invoiced, and no offer has a seat that its party has given up or replaced.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use booking::catalogue::ShowtimeState;
-use booking::command::{CancelSubscription, ChangeCustomer, CustomerChange, EraseCustomer, Pay, RenewalChange};
-use booking::ids::{CustomerId, OrderId, RefundId, RightId};
+use booking::command::{ChangeCustomer, CustomerChange, EraseCustomer, Pay, RenewalChange};
+use booking::finance::terminations::Ending;
+use booking::ids::{CustomerId, OrderId, RightId};
 use booking::limits::DAY_MS;
 use booking::selling::inventory::PlaceState;
-use booking::selling::orders::{OrderPart, OrderState, TicketPlace};
-use booking::selling::packages::SeasonTicketState;
+use booking::selling::orders::{Buyer, OrderPart, OrderState, TicketPlace};
+use booking::selling::packages::{SeasonSeat, SeasonTicketState};
 use booking::selling::packages::renewal::{Answer, ImportedSubscriber, Offers, Origin, RightState, SeatRight, Wish};
 use booking::state::invariants;
 use itertools::Itertools as _;
@@ -20,7 +22,7 @@ use crate::fixture::{SHOP, SHOW_START_MS};
 use crate::random::env_number;
 
 const STORIES: u64 = 60;
-const STEPS: usize = 90;
+const STEPS: usize = 105;
 
 struct Story {
     theatre: Theatre,
@@ -32,6 +34,10 @@ struct Story {
     blocked: BTreeMap<(usize, usize), u32>,
     /// Orders that await a bank transfer, or did.
     transfers: Vec<OrderId>,
+    /// The rights that staff or the subscriber have brought back by hand, whatever had happened before.
+    brought_back: BTreeSet<RightId>,
+    /// The rights that have had other seats than their party's own.
+    moved: BTreeSet<RightId>,
     seen: BTreeMap<&'static str, u32>,
 }
 
@@ -90,7 +96,9 @@ impl Story {
                 (Answer::Move(vec![first, wish(&self.some_seats(size))]), "wished")
             }
         };
-        self.theatre.answer(right.id, answer).ok().map(|()| what)
+        self.theatre.answer(right.id, answer).ok()?;
+        self.brought_back.extend((what == "undone").then_some(right.id));
+        Some(what)
     }
 
     fn keep(&mut self, right: &SeatRight) -> Option<&'static str> {
@@ -183,7 +191,7 @@ impl Story {
         let rights = self.theatre.rights();
         let (right, nth, seat) =
             (rights.get(self.rng.index(rights.len())), self.rng.index(DATES), self.rng.below_u32(SEATS));
-        match self.rng.index(27) {
+        match self.rng.index(31) {
             20 | 21 => self.use_post(right?),
             22 => Some(self.change_date()),
             23 => {
@@ -205,26 +213,61 @@ impl Story {
             12 => self.theatre.sell_single(nth, seat).ok().map(|_| "sold singly"),
             13 => self.subscribe(),
             14 | 15 => self.swap(),
-            16 => self.theatre.offer(right.filter(|one| !one.state.is_undecided())?, &[]).ok().map(|()| "brought back"),
+            16 => {
+                self.theatre.offer(right.filter(|one| !one.state.is_undecided())?, &[]).ok()?;
+                self.brought_back.insert(right?.id);
+                Some("brought back")
+            }
+            27 => self.sell_instead(right?),
             17 => {
                 let name = self.somebody_new();
                 self.theatre.join_waitlist(&name, 1 + self.rng.below_u32(2));
                 None
             }
             18 => self.change_customers(),
-            _ => {
-                let all = self
-                    .theatre
-                    .state()
-                    .season_tickets_in(package(self.theatre.season - self.rng.index(2)))
-                    .collect_vec();
-                let season_ticket = all.get(self.rng.index(all.len()))?.seat.id;
-                let refund = self.rng.one_in(2).then(|| RefundId(self.theatre.office.next_id()));
-                self.theatre
-                    .apply(CancelSubscription { season_ticket, organization: None, refund })
-                    .ok()
-                    .map(|_| "cancelled")
+            _ => self.leave(),
+        }
+    }
+
+    fn leave(&mut self) -> Option<&'static str> {
+        let all = self.theatre.state().season_tickets_in(package(self.theatre.season - self.rng.index(2))).collect_vec();
+        let record = (*all.get(self.rng.index(all.len()))?).clone();
+        let order = self.theatre.state().order_in_memory(record.order).cloned();
+        match self.rng.index(6) {
+            0 | 1 => self.theatre.set_ended(record.seat.id, true).ok().map(|()| "seat ended"),
+            2 => self.theatre.set_ended(record.seat.id, false).ok().map(|()| "seat brought back"),
+            3 => {
+                let paid = order.filter(|order| !order.tickets.is_empty())?;
+                self.theatre.refund_seat(&paid, record.seat.id).ok().map(|()| "seat refunded")
             }
+            _ => self.theatre.give_notice(order?.id, self.rng.choose(&[Ending::Term, Ending::Now])).map(|_| "cancelled"),
+        }
+    }
+
+    fn sell_instead(&mut self, right: &SeatRight) -> Option<&'static str> {
+        let details = &self.theatre.state().customer(right.customer?)?.details;
+        let buyer = Buyer { name: details.name.clone(), email: details.emails.first()?.clone(), ..Buyer::default() };
+        let seats = self.some_seats(2);
+        let order = self.theatre.sell_to(buyer.clone(), &seats, Pay::Cash, None)?;
+        self.since.remove(&*buyer.email);
+        let has_replaced = self.theatre.rights().iter().any(|one| one.state == RightState::Kept(order.id));
+        let is_due = right.state == RightState::Open && right.origin != Origin::Waitlist && right.seats.len() <= 2;
+        assert!(has_replaced || !is_due, "{right:?} is still offered");
+        has_replaced.then_some("sold instead")
+    }
+
+    fn check_offers(&mut self) {
+        self.moved.extend(self.theatre.rights().iter().filter(|right| !right.former.is_empty()).map(|right| right.id));
+        let state = self.theatre.state();
+        for right in self.theatre.rights().iter().filter(|right| !self.brought_back.contains(&right.id)) {
+            let is_offered = matches!(right.state, RightState::Draft | RightState::Open | RightState::Moving(_));
+            let (true, Origin::Season(first)) = (is_offered, right.origin) else { continue };
+            let party = state.party_of(state.season_ticket(first).unwrap());
+            let running = party.iter().filter(|one| one.state == SeasonTicketState::Active).collect_vec();
+            assert!(right.seats.len() <= running.len(), "{right:?} has more seats than its party");
+            let is_own = |seat: &SeasonSeat| running.iter().any(|one| one.seat.label == seat.label);
+            let has_moved = self.moved.contains(&right.id);
+            assert!(has_moved || right.seats.iter().all(is_own), "{right:?} has a seat that was given up");
         }
     }
 
@@ -368,8 +411,8 @@ fn no_right_is_lost_doubled_or_sold_over_three_seasons() {
         let mut theatre = Theatre::new(3, |_, package| package.is_continuing = seed.is_multiple_of(2));
         theatre.office.is_strict = false;
         theatre.office.enable_transfers(100);
-        let (rng, (since, blocked, transfers)) = (Rng::new(seed, 4), Default::default());
-        let mut story = Story { theatre, rng, people: 0, since, blocked, transfers, seen };
+        let (rng, (since, blocked, transfers, brought_back, moved)) = (Rng::new(seed, 4), Default::default());
+        let mut story = Story { theatre, rng, people: 0, since, blocked, transfers, brought_back, moved, seen };
         for _ in 0..14 {
             story.theatre.wait(1_000);
             story.subscribe();
@@ -378,11 +421,12 @@ fn no_right_is_lost_doubled_or_sold_over_three_seasons() {
             story.begin_season();
             for _ in 0..STEPS {
                 story.check();
+                story.check_offers();
                 let what = story.step();
                 story.count(what);
             }
         }
         seen = story.seen;
     }
-    assert!(seen.len() == 22 && seen.values().all(|count| *count >= 10), "too little was tried: {seen:?}");
+    assert!(seen.len() == 26 && seen.values().all(|count| *count >= 10), "too little was tried: {seen:?}");
 }
