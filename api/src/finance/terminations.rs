@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use axum::extract::State as AxumState;
 use axum::http::HeaderMap;
-use booking::{Added, State, rules_version};
 use booking::command::{ChangeTermination, DeclareTermination, TerminationChange};
 use booking::finance::terminations::{Contract, Declaration, Effect, Ending, Obstacle, Termination, TerminationState};
 use booking::ids::{MembershipId, OrderId, OrganizationId, RefundId, TerminationId};
 use booking::selling::orders::Buyer;
+use booking::{Added, State, rules_version};
 use documents::time;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -337,12 +337,17 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
         let mut draft = Termination::new(&command, app.now_ms());
         draft.is_proved = is_own(&app, &state, sender, &draft);
         if body.preview {
-            let json = if draft.is_proved { TerminationJson::new(&state, &draft) } else { TerminationJson::for_stranger(&draft) };
+            let json = if draft.is_proved {
+                TerminationJson::new(&state, &draft)
+            } else {
+                TerminationJson::for_stranger(&draft)
+            };
             return ApiResponse::ok(&json);
         }
         let is_as_shown = |effect: Effect| body.expected_refund.is_none_or(|shown| shown == effect.refund.amount);
         // Until every node can compare the sums, a notice with another one waits for its link.
-        let can_act = command.expected_refund.is_some() || state.termination_effect(&draft).ok().is_none_or(is_as_shown);
+        let can_act =
+            command.expected_refund.is_some() || state.termination_effect(&draft).ok().is_none_or(is_as_shown);
         command.refund = (draft.is_proved && can_act).then(|| app.mint(RefundId::mint));
         command
     };

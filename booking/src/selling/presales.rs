@@ -73,7 +73,7 @@ pub fn for_beneficiary(state: &State, presales: &[Presale], who: Beneficiary, no
         }
         PresaleGroup::Package(package) => {
             let mut own = who.customer.into_iter().flat_map(|id| state.season_tickets_of_customer(id));
-            own.any(|one| one.seat.package == package && state.is_subscribed(one, now_ms))
+            own.any(|one| one.seat.package == package && state.counts_as_subscriber(one, now_ms))
         }
     };
     presales.iter().filter(belongs).map(|presale| presale.from_ms).min()
@@ -167,7 +167,7 @@ pub(crate) fn hold_ordered(state: &mut State, cx: &mut Context, hold: &Hold, ord
         return;
     }
     let needed = EarlyHold::of(state, hold).and_then(|early| {
-        let active = early.needed_season_tickets().filter(|record| state.is_subscribed(record, cx.now_ms));
+        let active = early.needed_season_tickets().filter(|record| state.counts_as_subscriber(record, cx.now_ms));
         active.min_by_key(|record| record.seat.is_continuing)
     });
     if let Some(id) = needed.filter(|record| record.seat.is_continuing).map(|record| record.seat.id) {

@@ -269,7 +269,7 @@ impl State {
         // An exchange that fails frees its places, so it comes before everybody who has a claim to free places.
         exchange_order::fail_outdated(self, cx);
         // So does a right that gives up seats.
-        crate::selling::packages::renewal::following::follow_changes(self, cx);
+        packages::renewal::following::follow_changes(self, cx);
         // They go first to a lost sale, then to a seller who wants them back, and only then to the waitlist.
         lost_sales::block_vacated(self, cx);
         resale::settle(self, cx);
@@ -362,7 +362,7 @@ impl State {
             crate::finance::merchants::test_sales::start_for_all(self, cx);
         }
         if version >= rules_version::FOLLOWING_RIGHTS && !self.follows(rules_version::FOLLOWING_RIGHTS) {
-            crate::selling::packages::renewal::following::start(self, cx);
+            packages::renewal::following::start(self, cx);
         }
         let starts_corrections = version >= rules_version::CORRECTIONS && !self.follows(rules_version::CORRECTIONS);
         // A node that does not support the version stops before it gets here (see the state machine in `raft`).

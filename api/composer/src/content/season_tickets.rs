@@ -82,7 +82,9 @@ impl OrderContext<'_> {
         // Staff may have carried out a notice days after it came.
         let mut notices = self.state.terminations_of_order(self.order.id);
         let done = notices.find_map(|notice| match notice.state {
-            TerminationState::CarriedOut(effect) if notice.since_ms == message.created_at_ms => Some((&**notice, effect)),
+            TerminationState::CarriedOut(effect) if notice.since_ms == message.created_at_ms => {
+                Some((&**notice, effect))
+            }
             TerminationState::CarriedOut(_) | TerminationState::Open | TerminationState::Closed => None,
         });
         let received_at_ms = done.map_or(message.created_at_ms, |(notice, _)| notice.received_at_ms);

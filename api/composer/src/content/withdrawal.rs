@@ -3,6 +3,7 @@
 use booking::State;
 use booking::finance::gift_vouchers::withdrawal::WithdrawalMessage;
 use booking::finance::money::Money;
+use booking::identity::brand::Seller;
 use booking::ids::OrganizationId;
 use booking::selling::orders::Order;
 use documents::format::Formatter;
@@ -42,7 +43,7 @@ impl OrderContext<'_> {
     pub(super) fn model_form_card(&self) -> Card {
         let texts = &self.texts.withdrawal;
         let seller = self.state.organization(self.order.organization).map(|house| {
-            let name = house.seller().map_or_else(|| house.name.to_string(), |seller| seller.one_line());
+            let name = house.seller().map_or_else(|| house.name.to_string(), Seller::one_line);
             if house.brand.email.is_empty() { name } else { format!("{name}, {}", house.brand.email) }
         });
         let lines = texts.model_form.lines().map(|line| fill(line, &[("seller", seller.as_deref().unwrap_or(""))]));

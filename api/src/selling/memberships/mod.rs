@@ -19,6 +19,7 @@ use axum::extract::State as AxumState;
 use booking::command::{ChangeMembership, GrantMembership, MembershipChange};
 use booking::ids::{CustomerId, MembershipId, SchemeId};
 use booking::selling::memberships::Membership;
+use itertools::Itertools as _;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -158,8 +159,9 @@ pub(crate) async fn update(
         valid_until.as_deref().map(end_of_day).transpose()?.map(MembershipChange::EndAt),
         customer.map(MembershipChange::GiveTo),
     ];
-    let wrong = |_| Problem::malformed("body", "", "expected exactly one of ended, cancelled, valid_until and customer");
-    let wanted = itertools::Itertools::exactly_one(changes.into_iter().flatten()).map_err(wrong)?;
+    let wrong =
+        |_| Problem::malformed("body", "", "expected exactly one of ended, cancelled, valid_until and customer");
+    let wanted = changes.into_iter().flatten().exactly_one().map_err(wrong)?;
     change(&app, &request, id, wanted).await
 }
 

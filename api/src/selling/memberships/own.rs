@@ -82,7 +82,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
     let mut own: Vec<_> = state.memberships_of_customer(customer).filter(|one| one.ends_at_ms > 0).collect();
     own.sort_by_key(|one| one.starts_at_ms);
     let schemes = state.schemes_of(organization).filter(|scheme| own.iter().any(|one| one.scheme == scheme.id));
-    let seats = state.season_tickets_of_customer(customer).filter(|one| state.is_subscribed(one, app.now_ms()));
+    let seats = state.season_tickets_of_customer(customer).filter(|one| state.counts_as_subscriber(one, app.now_ms()));
     let json = MemberJson {
         organization,
         customer,

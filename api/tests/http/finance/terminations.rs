@@ -190,7 +190,8 @@ async fn a_granted_member_cancels_by_the_link_and_staff_can_record_or_undo_it() 
     let node = &shop.node;
     let scheme = get(node, "memberships").await["items"][0]["scheme"].take();
     let bea = call(node, "POST", "customers", &json!({"name": "Bea", "emails": ["bea@example.org"]})).await.expect(201);
-    let granted = call(node, "POST", "memberships", &json!({"scheme": scheme, "customer": bea["id"]})).await.expect(201);
+    let granted =
+        call(node, "POST", "memberships", &json!({"scheme": scheme, "customer": bea["id"]})).await.expect(201);
     (notice["kind"], notice["ends"]) = (json!("cancellation"), json!("term"));
     (notice["email"], notice["reference"]) = (json!("bea@example.org"), granted["number"].clone());
     let sent = node.buyer("POST", PATH, &notice).await.expect(201);

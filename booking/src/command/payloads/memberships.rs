@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::Added;
-use crate::rules_version;
 use crate::ids::{CustomerId, MembershipId, OrganizationId, SchemeId, ShowtimeId};
+use crate::rules_version;
 use crate::selling::memberships::schemes::SchemeDetails;
 use crate::selling::memberships::staff::ImportedMember;
 use crate::selling::orders::Buyer;

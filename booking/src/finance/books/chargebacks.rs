@@ -15,7 +15,7 @@ use crate::finance::books::order_postings;
 use crate::finance::books::tenders::{Method, Tender};
 use crate::finance::gift_vouchers::credit::{self, GiftFlows};
 use crate::finance::gift_vouchers::shop;
-use crate::finance::merchants::disputes::{DisputeState, Disputes};
+use crate::finance::merchants::disputes::{Dispute, DisputeState, Disputes};
 use crate::finance::payments::OnlinePayment;
 use crate::finance::refunds::lines::LineRefund;
 use crate::finance::refunds::{RefundState, paying_back, reports};
@@ -261,7 +261,9 @@ impl State {
     /// Like [`Self::owed_chargeback`], once these lines have been refunded.
     pub(crate) fn owed_chargeback_after(&self, order: &Order, lines: &[LineRefund]) -> i64 {
         let open = self.open_chargeback(order.id);
-        if open == 0 || !self.follows(rules_version::UNOWED_DONATIONS) {
+        // Staff say what a refund at the provider was for by refunding the same here.
+        let is_refund = || self.disputes_of_order(order).any(Dispute::is_dashboard_refund);
+        if open == 0 || !self.follows(rules_version::UNOWED_DONATIONS) || is_refund() {
             return open;
         }
         let kind_of = |one: &LineRefund| order.stored_lines().get(usize::from(one.line)).map(OrderLine::kind);

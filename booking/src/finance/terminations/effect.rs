@@ -10,7 +10,7 @@ use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, CancelSubscription, text};
 use crate::customers::CustomerDetails;
 use crate::finance::gift_vouchers::withdrawal::{self, WithdrawalStatus};
-use crate::finance::money::Money;
+use crate::finance::money::{Currency, Money};
 use crate::finance::refunds;
 use crate::ids::{MembershipId, OrganizationId, PackageId, RefundId};
 use crate::operations::archive::ArchiveKey;
@@ -163,7 +163,9 @@ impl State {
     fn plan_without_order(&self, notice: &Termination) -> Result<(Effect, Step), Obstacle> {
         let one = notice.membership.and_then(|id| self.membership(id));
         let one = one.filter(|one| one.organization == notice.organization).ok_or(Obstacle::Unmatched)?;
-        let currency = self.scheme(one.scheme).ok_or(Obstacle::Over)?.details.currency;
+        // Nothing is refunded, so a scheme without a price can have any currency.
+        let price = self.scheme(one.scheme).and_then(|scheme| scheme.details.price);
+        let currency = price.map_or(Currency::EUR, |price| price.currency);
         if one.state != MembershipState::Active {
             return Err(Obstacle::Over);
         } else if notice.declaration.cancels_at != Some(Ending::Term) || !notice.declaration.reason.is_empty() {
@@ -261,7 +263,8 @@ pub(super) fn carry_out(
         return Ok(Err(Conflict::RefundChanged));
     }
     let order = notice.order.map(|id| refunds::find(state, id, None)).transpose()?;
-    let is_buyer = order.as_ref().is_some_and(|one| text::is_same_address(&one.buyer.email, &notice.declaration.sender.email));
+    let is_buyer =
+        order.as_ref().is_some_and(|one| text::is_same_address(&one.buyer.email, &notice.declaration.sender.email));
     if is_buyer && state.follows(rules_version::WHOLE_NOTICES) {
         cx.acknowledged_order = notice.order;
         *notice.refund = Some(refund);

@@ -39,7 +39,11 @@ pub(crate) fn place(
     actor: Actor,
     c: &PlaceOrder,
 ) -> Result<Arc<Order>, Rejection> {
-    place_as(state, cx, actor, c, false)
+    let order = place_as(state, cx, actor, c, false)?;
+    for (seat, replaces) in order.season_seats().iter().filter_map(|seat| Some((seat, (*c.replaces_offer)?))) {
+        crate::selling::packages::season_tickets::set_replaces_offer(state, cx, seat.id, replaces);
+    }
+    Ok(order)
 }
 
 /// `is_imported` books the order as paid in another system, whatever `c.pay` says, and tells the buyer nothing.
@@ -131,9 +135,6 @@ pub(crate) fn place_as(
         mark_as_paid(state, cx, actor, &mut order);
     }
     let order = if is_imported { imports::store_without_codes(state, cx, order) } else { store_new(state, cx, order) };
-    for (seat, replaces) in order.season_seats().iter().filter_map(|seat| Some((seat, (*c.replaces_offer)?))) {
-        crate::selling::packages::season_tickets::set_replaces_offer(state, cx, seat.id, replaces);
-    }
     if let Some(answer) = &ticked {
         consent::tick_box(state, cx, &order, answer);
     }

@@ -320,7 +320,7 @@ impl State {
 
     /// Whether its holder counts as a subscriber. One who has left without giving up the remaining dates does so until
     /// the season is over.
-    pub fn is_subscribed(&self, record: &SeasonTicket, now_ms: u64) -> bool {
+    pub fn counts_as_subscriber(&self, record: &SeasonTicket, now_ms: u64) -> bool {
         if record.state != SeasonTicketState::Ended || !self.follows(rules_version::FOLLOWING_RIGHTS) {
             return record.state == SeasonTicketState::Active;
         }

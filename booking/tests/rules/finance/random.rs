@@ -329,6 +329,7 @@ impl Evening {
 
     /// Performs a random action and returns its name and result. Returns `None` if there was nothing to act on, or if
     /// the step only changed prices and advanced the time.
+    #[expect(clippy::too_many_lines, reason = "it is a table of all actions")]
     fn step(&mut self) -> Option<(&'static str, Result<(), Rejection>)> {
         self.office.clerk = Actor::Key(KeyId(self.rng.choose(&[1, 2])));
         Some(match self.rng.below(56) {

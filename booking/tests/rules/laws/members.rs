@@ -180,7 +180,8 @@ impl Story {
         let found = state.terminations_of(SHOP).find(|one| state.set_off(one).is_some());
         let Some((id, order)) = found.and_then(|one| Some((one.id, one.order?))) else { return Ok(None) };
         let change = TerminationChange::RefundSetOff { refund: RefundId(self.house.office.next_id()), is_all: true };
-        self.house.apply(CLERK, ChangeTermination { id, organization: Some(SHOP), change, expected_refund: booking::Added(None) })?;
+        self.house
+            .apply(CLERK, ChangeTermination { id, organization: Some(SHOP), change, expected_refund: Added(None) })?;
         let kept = self.house.office.latest(order).kept_for(ItemKind::Membership);
         self.require(4, kept == 0, || format!("{kept} of a membership is still kept"));
         Ok(Some(order))

@@ -441,6 +441,30 @@ fn a_donation_that_is_charged_back_is_not_owed_and_is_in_no_report() {
 }
 
 #[test]
+fn a_ticket_that_was_refunded_at_the_provider_does_not_take_the_donation_with_it() {
+    use booking::finance::merchants::disputes::{DASHBOARD_REFUND, Dispute};
+    let mut office = BoxOffice::with_bar();
+    let order = office.buy_basket(1, giving(2_000));
+    let dispute = Dispute {
+        reference: "re_1".into(),
+        state: DisputeState::Lost,
+        amount: booking::finance::money::Money { amount: TICKET_PRICE, ..order.total },
+        reason: DASHBOARD_REFUND.into(),
+        opened_at_ms: 1,
+        respond_by_ms: None,
+        as_of_ms: 1,
+    };
+    office
+        .apply(booking::command::ReportDispute { organization: SHOP, order: order.id, dispute }.into_command())
+        .unwrap();
+    office.refund(&order, &[0], false).unwrap();
+    office.assert_one_calculation();
+    let balance = office.order_balance(order.id);
+    assert_eq!((balance.went_back(), balance.owed_to_buyer, balance.owed_by_buyer()), (TICKET_PRICE, 0, 0));
+    assert_eq!(office.report(GroupBy::Event).total.donations, 2_000);
+}
+
+#[test]
 fn a_late_payment_needs_its_extras_to_be_in_stock() {
     let mut office = BoxOffice::with_bar();
     let (hold, pay) = (office.hold_with(&[10, 11], &[extra(PARKING, 2)]).unwrap(), office.pay_online());

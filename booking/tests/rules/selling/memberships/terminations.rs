@@ -54,7 +54,9 @@ impl BoxOffice {
     }
 
     fn change_notice(&mut self, id: TerminationId, change: TerminationChange) -> Result<TerminationState, Rejection> {
-        self.apply(ChangeTermination { id, organization: Some(SHOP), change, expected_refund: Added(None) }.into_command())?;
+        self.apply(
+            ChangeTermination { id, organization: Some(SHOP), change, expected_refund: Added(None) }.into_command(),
+        )?;
         Ok(self.fixture.state.termination(id).unwrap().state)
     }
 }
@@ -195,10 +197,7 @@ fn a_cancelled_membership_runs_to_its_end_without_a_reminder() {
         office.notice(order.id, Contract::Membership, Some(Ending::Term)),
         office.memberships()[0].ends_at_ms - DAY_MS,
     );
-    assert_eq!(
-        office.declare(notice),
-        Ok(Effect { last_day_ms: Some(last_day_ms), ..Effect::new(euros(0), 0) })
-    );
+    assert_eq!(office.declare(notice), Ok(Effect { last_day_ms: Some(last_day_ms), ..Effect::new(euros(0), 0) }));
     office.advance(350 * DAY_MS);
     assert!(office.fixture.state.is_running(&office.memberships()[0], office.fixture.now_ms));
     assert!(office.news().iter().all(|(_, news)| *news != MemberNews::Reminder));
@@ -259,7 +258,8 @@ fn a_refund_that_differs_from_the_one_shown_waits_to_be_confirmed() {
     assert_eq!(office.fixture.state.termination(id).unwrap().state, TerminationState::Open);
     let mut confirm = |shown| {
         let change = TerminationChange::CarryOut(RefundId(1));
-        let reply = office.as_buyer(ChangeTermination { id, organization: None, change, expected_refund: Added(Some(shown)) });
+        let reply =
+            office.as_buyer(ChangeTermination { id, organization: None, change, expected_refund: Added(Some(shown)) });
         (reply.map(drop), office.latest(order.id).refunded_amount())
     };
     assert_eq!(confirm(PRICE), (Err(Conflict::RefundChanged.into()), 0));

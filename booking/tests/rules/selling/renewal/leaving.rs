@@ -14,9 +14,9 @@ use booking::selling::presales::{self, Presale, PresaleGroup};
 use booking::{Added, Command, RULES_VERSION, Rejection, rules_version};
 
 use super::examples::{between_seasons, in_renewal};
-use super::recovering::BY_TRANSFER;
 use super::{ANSWER_MS, BACK, Theatre, email, package};
 use crate::box_office::BoxOffice;
+use crate::finance::bank_transfers::BY_TRANSFER;
 use crate::fixture::{SHOP, SHOW_START_MS, plain_order};
 
 impl Theatre {
@@ -50,7 +50,13 @@ impl Theatre {
         Some(effect)
     }
 
-    pub(super) fn sell_to(&mut self, buyer: Buyer, seats: &[u32], pay: Pay, replaces: Option<bool>) -> Option<Arc<Order>> {
+    pub(super) fn sell_to(
+        &mut self,
+        buyer: Buyer,
+        seats: &[u32],
+        pay: Pay,
+        replaces: Option<bool>,
+    ) -> Option<Arc<Order>> {
         let wanted = self.wanted(0, seats);
         self.apply(HoldPackage { package: package(self.season), wanted: wanted.clone() }).ok()?;
         let (id, organization) = (OrderId(self.office.next_id()), pay.is_at_desk().then_some(SHOP));

@@ -11,8 +11,8 @@ use booking::ids::{CustomerId, OrderId, RightId};
 use booking::limits::DAY_MS;
 use booking::selling::inventory::PlaceState;
 use booking::selling::orders::{Buyer, OrderPart, OrderState, TicketPlace};
-use booking::selling::packages::{SeasonSeat, SeasonTicketState};
 use booking::selling::packages::renewal::{Answer, ImportedSubscriber, Offers, Origin, RightState, SeatRight, Wish};
+use booking::selling::packages::{SeasonSeat, SeasonTicketState};
 use booking::state::invariants;
 use itertools::Itertools as _;
 use seeded::Rng;
@@ -230,7 +230,8 @@ impl Story {
     }
 
     fn leave(&mut self) -> Option<&'static str> {
-        let all = self.theatre.state().season_tickets_in(package(self.theatre.season - self.rng.index(2))).collect_vec();
+        let all =
+            self.theatre.state().season_tickets_in(package(self.theatre.season - self.rng.index(2))).collect_vec();
         let record = (*all.get(self.rng.index(all.len()))?).clone();
         let order = self.theatre.state().order_in_memory(record.order).cloned();
         match self.rng.index(6) {
@@ -240,7 +241,9 @@ impl Story {
                 let paid = order.filter(|order| !order.tickets.is_empty())?;
                 self.theatre.refund_seat(&paid, record.seat.id).ok().map(|()| "seat refunded")
             }
-            _ => self.theatre.give_notice(order?.id, self.rng.choose(&[Ending::Term, Ending::Now])).map(|_| "cancelled"),
+            _ => {
+                self.theatre.give_notice(order?.id, self.rng.choose(&[Ending::Term, Ending::Now])).map(|_| "cancelled")
+            }
         }
     }
 

@@ -311,7 +311,9 @@ fn a_cancellation_that_waits_for_staff_stops_the_invoice() {
     );
 
     for (id, change) in notices.into_iter().zip([TerminationChange::CarryOut(RefundId(1)), TerminationChange::Close]) {
-        theatre.apply(ChangeTermination { id, organization: Some(SHOP), change, expected_refund: booking::Added(None) }).unwrap();
+        theatre
+            .apply(ChangeTermination { id, organization: Some(SHOP), change, expected_refund: booking::Added(None) })
+            .unwrap();
     }
     theatre.wait_days(3 * DAY_MS);
     assert!(
