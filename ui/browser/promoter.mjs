@@ -14,7 +14,7 @@ export const promoter = (demo) => ({
     const phone = await visitor(PHONE);
     await phone.goto(demo.url + pathname + hash);
     await shows(phone.locator('main dd'), '3 of 400', '€110.00');
-    await phone.getByRole('term').filter({ hasText: 'Ticket value' }).waitFor();
+    await phone.getByRole('term').filter({ hasText: 'Takings' }).waitFor();
     await look(phone, 'figures');
 
     await button(page, 'Revoke link').click();

@@ -20,6 +20,7 @@ export const PLACES_PER_ORDER_MAX = 100;
 export const PLAN_PLACES_MAX = 100_000;
 export const PRESALES_MAX = 20;
 export const QUESTIONS_MAX = 20;
+export const REASON_CHARS_MAX = 500;
 export const REPORT_RECIPIENTS_MAX = 10;
 export const TENDERS_MAX = 10;
 export const TICKET_TYPES_MAX = 20;

@@ -32,7 +32,7 @@ const FIGURES = {
   'sales less refunds': ['reports.column.takings', 'month.step.sales', 'nav.takings'],
   'a till’s sales less the refunds that it paid out': ['till.takings'],
   'sales less refunds, today': ['programme.today.takings', 'sales.glance.today.takings'],
-  'money received less paid back': ['month.takings'],
+  'money received less paid back': ['month.net_receipts'],
   'the value of valid tickets': ['sales.takings', 'programme.takings'],
   'today’s orders less their refunds': ['programme.today.orders'],
   'tickets sold before returns': ['till.tickets.sold'],

@@ -10,7 +10,11 @@
   import OpenBalanceWarning from './OpenBalanceWarning.svelte';
   import { t } from 'texts:admin-privacy';
 
-  let { customer, label, onerased }: { customer: Customer; label: string; onerased: () => void } = $props();
+  let {
+    customer,
+    label,
+    onerased,
+  }: { customer: Customer; label: string; onerased: (found: Schemas['Erasure']) => void } = $props();
   const work = new Work();
   let found: Schemas['Erasure'] | undefined = $state.raw();
 
@@ -18,7 +22,7 @@
     const params = { path: { organization: organization() ?? '' } };
     const body = { customer: customer.id, preview };
     found = await given(client.POST('/api/v1/organizations/{organization}/erasures', { params, headers, body }));
-    if (found.erased) onerased();
+    if (found.erased) onerased(found);
   }
 </script>
 

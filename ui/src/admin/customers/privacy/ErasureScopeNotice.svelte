@@ -1,4 +1,4 @@
-<!-- What an erasure reaches beyond the address that was typed. -->
+<!-- What an erasure reaches beyond the address that was typed, and what it leaves. -->
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { list, money } from '$lib/i18n/format';
@@ -7,6 +7,7 @@
   import { readCustomer, startOf } from '$admin/shared/customers/customer';
   import { readRights } from '$admin/subscriptions/renewal/renewal';
   import { readSeasonTickets } from '$admin/shared/subscriptions/subscription';
+  import KeptRecordsNotice from './KeptRecordsNotice.svelte';
   import { t } from 'texts:admin-privacy';
 
   let { found }: { found: Schemas['Erasure'] } = $props();
@@ -26,6 +27,7 @@
   }
 </script>
 
+<KeptRecordsNotice {found} />
 {#if found.customer}<p>{t('privacy.record')}</p>{/if}
 {#if found.emails.length > 1}<p><strong>{t('privacy.addresses', { emails: list(found.emails) })}</strong></p>{/if}
 <p>{t('privacy.reservations')}</p>

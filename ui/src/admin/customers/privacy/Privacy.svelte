@@ -7,13 +7,14 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { organization, role } from '$admin/shared/session/session.svelte';
   import AlsoErased from './ErasureScopeNotice.svelte';
+  import Kept from './KeptRecordsNotice.svelte';
   import OpenMoney from './OpenBalanceWarning.svelte';
   import SharedAddress from './SharedAddressPicker.svelte';
   import { tell, type Key as PrivacyKey } from 'texts:admin-privacy';
 
   let { id: _ }: { id: string } = $props();
   const MONTHS = [1, 3, 6, 12, 24, 36, 60, 120];
-  const ROWS = ['customers', 'mails', 'waitlist', 'accounts', 'log', 'backups'] as const;
+  const ROWS = ['customers', 'invoices', 'transfers', 'mails', 'waitlist', 'accounts', 'log', 'backups'] as const;
   const path = { params: { path: { organization: organization() ?? '' } } };
   const [finding, keeping] = [new Work(), new Work()];
 
@@ -71,6 +72,7 @@
     <div role="status" hidden={isShared}>
       {#if found?.erased}
         <p>{tell('privacy.done', { email: found.email })}</p>
+        <Kept {found} />
       {:else if found}
         <div class="slip stack">
           <p>{found.orders ? tell('privacy.orders', { n: found.orders, email: found.email }) : tell('privacy.none', { email: found.email })}</p>

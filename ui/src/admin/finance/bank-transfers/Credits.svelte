@@ -20,6 +20,7 @@
   import IgnoreCredits from './BankCreditIgnoreDialog.svelte';
   import { findById, isCreditFoundBy, readAtLeast, signedAmount, totals } from './credit-lists';
   import Suggestion from './BankCreditMatchReason.svelte';
+  import Verdict from './BankCreditVerdictText.svelte';
   import { TONES } from './state-colours';
   import { may } from '$admin/shared/session/session.svelte';
   import { type Key as BankKey, word } from 'texts:admin-bank';
@@ -35,9 +36,10 @@
   let isSearching = $state(false);
   const found = $derived((list.items ?? []).filter((credit) => isCreditFoundBy(credit, search)));
   const ticked = new SvelteSet<string>();
-  const selected = $derived(found.filter(({ id, state }) => state === 'unmatched' && ticked.has(id)));
-  /** A credit that may be for an order has to be ticked by itself. */
-  const unrelated = $derived(found.filter(({ state, doubt, suggestions }) => state === 'unmatched' && !doubt && !suggestions?.length));
+  /** A credit that may be for an order can only be ignored in its own dialog, which names that order. */
+  const canTick = ({ state, suggestions }: Credit) => state === 'unmatched' && !suggestions?.length;
+  const selected = $derived(found.filter((credit) => canTick(credit) && ticked.has(credit.id)));
+  const unrelated = $derived(found.filter((credit) => canTick(credit) && !credit.doubt));
   let ignoring: Credit[] | undefined = $state.raw();
   let ignored = $state(0);
   let asks: { credit: Credit; decision: Decision | 'answer' | 'confirm' | 'correct' } | undefined = $state.raw();
@@ -99,16 +101,15 @@
       <tbody>
         {#each found as credit (credit.id)}
           <tr data-credit={credit.id}>
-            <td class="day">{#if open && may('bank')}<input type="checkbox" class:absent={credit.state !== 'unmatched'} checked={ticked.has(credit.id)} aria-label="{word('bank.select')}: {credit.payer} {money(signedAmount(credit))}" onchange={(e) => select([credit], e.currentTarget.checked)} />{/if}<Exact text={calendarDay(credit.booked)} /></td>
+            <td class="day">{#if open && may('bank')}<input type="checkbox" class:absent={!canTick(credit)} checked={ticked.has(credit.id)} aria-label="{word('bank.select')}: {credit.payer} {money(signedAmount(credit))}" onchange={(e) => select([credit], e.currentTarget.checked)} />{/if}<Exact text={calendarDay(credit.booked)} /></td>
             <td class="n strong" class:gone={credit.state === 'reversed' || credit.state === 'repeated'}><Exact text={money(signedAmount(credit))} /></td>
             <th scope="row" class="whole said"><Exact text={credit.payer} /><span class="small dim more"><Exact text={credit.text} /></span>{#if credit.by_hand}<span class="small dim more">{word('bank.by_hand')}</span>{/if}</th>
             <td class="whole said"><span class="tag {TONES[credit.payout ? 'payout' : credit.state] ?? ''}">{stateOf(credit)}</span>{@render orders(credit)}
               {#each credit.suggestions ?? [] as suggestion (suggestion.order)}<Suggestion {suggestion} />{/each}
               {#if credit.payout}<span class="small dim more"><Filled text={word('bank.why.payout')} reference={credit.payout.reference} /></span>
               {:else if openDoubt(credit)}<span class="small dim more"><Doubt line={credit} /></span>
-              {:else if credit.state === 'short'}<span class="small dim more">{word('bank.why.short')}</span>
               {:else if credit.state === 'uncertain' || credit.state === 'repeated' || credit.state === 'reversed'}<span class="small dim more">{word(`bank.why.${credit.state}`)}</span>
-              {:else if credit.state === 'to_return'}<span class="small dim more"><Filled text={word(`bank.why.${credit.why ?? 'too_much'}` as BankKey)} amount={money(credit.rest)} />{#if needsCheck(credit)}{' '}{word('bank.why.unconfirmed')}{/if}</span>{/if}</td>
+              {:else if credit.missing || credit.why}<span class="small dim more"><Verdict line={credit} />{#if needsCheck(credit)}{' '}{word('bank.why.unconfirmed')}{/if}</span>{/if}</td>
             <td class="n">{#if may('bank')}<span class="acts">
               {#if credit.question}{@render act(credit, 'answer', word('bank.answer'))}{/if}
               {#if credit.reverses}{@const { id } = credit.reverses}<button type="button" aria-busy={finding.busy} onclick={() => correctReversed(id)}>{word('bank.correct.unassign.do')}</button>{/if}

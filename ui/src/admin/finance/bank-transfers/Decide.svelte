@@ -15,6 +15,7 @@
   import ChooseOrder from './ChooseOrder.svelte';
   import { type Decision, inFours, openDoubt, suggestionFor, undecided } from './credits';
   import Doubt from './BankCreditDoubtText.svelte';
+  import Suggestion from './BankCreditMatchReason.svelte';
   import StillPays from './ReversalIgnoreWarning.svelte';
   import { word } from 'texts:admin-bank';
 
@@ -44,6 +45,8 @@
   {#if decision === 'assign'}
     <ChooseOrder {credit} bind:chosen={order} />
     <p role="status">{#if order && suggestionFor(credit, order)?.recorded}{word('bank.assign.recorded')}{:else if order && !transferDue(order)}<Filled text={word(credit.doubt === 'returned' || suggestionFor(credit, order)?.nothing_due ? 'bank.assign.nothing_due' : 'bank.assign.settled')} amount={money(amount)} />{:else if order}<TransferEffect {order} amount={amount.amount} />{/if}</p>
+  {:else if decision === 'ignore' && credit.suggestions?.length}
+    <div class="note warn"><p>{word('bank.ignore.suggested')}</p>{#each credit.suggestions as suggestion (suggestion.order)}<Suggestion {suggestion} />{/each}</div>
   {:else if !openDoubt(credit)}
     <p><Filled text={word(`bank.${decision}.more`)} amount={money(amount)} /></p>
     {#if decision === 'returned' && !credit.iban}<p class="dim">{word('bank.iban.none')}</p>{/if}

@@ -19,6 +19,8 @@
     'other_account',
     'doubtful_line',
   ];
+  /** The preview has a question in place of these. */
+  const isAsked = (kind: Warning['kind']) => kind === 'unsigned_amounts' || kind === 'ambiguous_dates';
   const OPEN_UP_TO = 10;
   const added = $derived(summary.credits - summary.known);
   const counts = $derived([
@@ -34,13 +36,13 @@
   ] as const);
   const risky = $derived(summary.warnings.filter(({ kind }) => RISKY.includes(kind)));
   const otherAccounts = $derived(risky.filter(({ kind }) => kind === 'other_account'));
-  const cautions = $derived(risky.filter(({ kind }) => kind !== 'other_account'));
+  const cautions = $derived(risky.filter(({ kind }) => kind !== 'other_account' && !isAsked(kind)));
   const unused = $derived(summary.warnings.filter(({ kind }) => !RISKY.includes(kind)));
 
   function describe({ kind, message, number, text }: Warning): string {
     if (kind === 'unlikely_date') text = calendarDay(text);
     // Only the server's sentence says why a file was skipped.
-    if (kind === 'skipped_file') return message;
+    if (kind === 'skipped_file' || isAsked(kind)) return message;
     return t(`bank.warning.${kind}`, { number: number ?? '', text: text || '–' });
   }
 </script>

@@ -1,4 +1,4 @@
-<!-- Shows what importing one bank statement would do, lets staff correct its columns, and then imports it. -->
+<!-- Shows what importing one bank statement would do, asks what it leaves open, and then imports it. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
@@ -12,7 +12,9 @@
   import StatementImportSummary from './StatementImportSummary.svelte';
   import { totals } from './credit-lists';
   import StatementPreviewTable from './StatementPreviewTable.svelte';
-  import { importStatement, MEGABYTES_MAX, previewStatement } from './statements';
+  import StatementPeriodFields from './StatementPeriodFields.svelte';
+  import StatementQuestionFields from './StatementQuestionFields.svelte';
+  import { type Answers, importStatement, MEGABYTES_MAX, previewStatement } from './statements';
   import { t } from 'texts:admin-bank';
 
   type Props = {
@@ -31,6 +33,9 @@
   const work = new Work();
   const isTooLarge = $derived(file.size > MEGABYTES_MAX * 2 ** 20);
   let preview: Schemas['BankPreview'] | undefined = $state.raw();
+  /** The first preview with the saved columns. Later ones leave out what has been answered. */
+  let unanswered: Schemas['BankPreview'] | undefined = $state.raw();
+  let answers: Answers = $state.raw({});
   let problem: Problem | undefined = $state.raw();
   /** The mapping that staff are editing. An import uses only a saved one, so it has to wait until they are done. */
   let draft: Role[] | undefined = $state.raw();
@@ -41,21 +46,38 @@
   const isBusy = $derived(work.busy || isImporting || progress !== undefined);
   const isCurrent = $derived(!problem && (!draft || isComplete(draft)));
   const summary = $derived(isCurrent ? preview?.summary : undefined);
+  const isInDoubt = $derived(
+    !!preview?.questions.ambiguous_date || (!!preview?.questions.unsigned_lines.length && !answers.outgoing),
+  );
   const added = $derived(summary ? summary.credits - summary.known : 0);
   const foreign = $derived(preview?.lines.filter(({ amount }) => amount.currency !== currency) ?? []);
   /** Such a mapping is wrong, and saving it would spoil the bank's later files too. */
   const readsNothing = $derived(!!summary?.unreadable_count && !(summary.credits + summary.debits + summary.pending));
 
-  const edit = () => (draft = preview?.columns?.columns.map(({ role }) => role));
+  function edit(): void {
+    [draft, unanswered, answers] = [preview?.columns?.columns.map(({ role }) => role), undefined, {}];
+  }
+
+  function answer(more: Answers): void {
+    answers = { ...answers, ...more };
+    void load();
+  }
 
   async function load(roles?: Role[]): Promise<void> {
+    if (roles) [unanswered, answers] = [undefined, {}];
     [draft, problem, progress] = [roles, undefined, undefined];
     if (roles && !isComplete(roles)) return latest.cancel();
     progress = 0;
     await latest.run({
-      read: (signal) => previewStatement(file, roles, (share) => signal.aborted || (progress = share)),
+      read: (signal) =>
+        previewStatement(
+          file,
+          { ...answers, roles: roles?.join(',') },
+          (share) => signal.aborted || (progress = share),
+        ),
       onvalue: (result) => {
         [preview, progress] = [result, undefined];
+        if (!roles && result.summary) unanswered ??= result;
         if (!roles && !result.summary) edit();
       },
       onproblem: (refusal) => ([problem, progress] = [refusal, undefined]),
@@ -75,10 +97,10 @@
     });
 
   async function submit(): Promise<void> {
-    if (isBusy) return;
+    if (isBusy || isInDoubt) return;
     let result: Schemas['BankImport'] | undefined;
     [isImporting, progress] = [true, 0];
-    await work.do(async () => (result = await importStatement(file, (share) => (progress = share))));
+    await work.do(async () => (result = await importStatement(file, answers, (share) => (progress = share))));
     [isImporting, progress] = [false, undefined];
     onchange();
     if (result) onfinish(result);
@@ -126,6 +148,7 @@
   {#if draft && readsNothing}
     <div class="note bad" role="alert"><p>{t('bank.columns.refused')}</p></div>
   {/if}
+  {#if unanswered}<StatementQuestionFields preview={unanswered} onanswer={answer} />{/if}
   {#if preview && summary}
     <div class="stack summary" role="status"><StatementImportSummary {summary} isPreview /></div>
     {#if foreign.length}
@@ -134,11 +157,14 @@
       </div>
     {/if}
   {/if}
+  {#if summary?.from && summary.until && !draft}
+    <StatementPeriodFields from={summary.from} until={summary.until} {answers} onanswer={answer} />
+  {/if}
   {#if work.problem}<Refusal problem={work.problem} />{/if}
   <p class="row">
     {#if summary && !draft}
       <!-- Not `disabled`: the focus would be lost while the file is sent. -->
-      <button class="button main" type="button" aria-disabled={isBusy} onclick={submit}>
+      <button class="button main" type="button" aria-disabled={isBusy || isInDoubt} onclick={submit}>
         {added ? t('bank.preview.import.new', { n: added }) : t('bank.preview.import')}
       </button>
       {#if preview?.columns}
@@ -166,6 +192,8 @@
       </span>
     {:else if draft}
       <span class="dim">{t('bank.columns.first')}</span>
+    {:else if isInDoubt}
+      <span class="dim">{t('bank.ask.first')}</span>
     {:else if preview?.columns?.saved}
       <span class="dim">{t('bank.columns.saved')}</span>
     {/if}

@@ -9,6 +9,7 @@
   import BankCreditDoubtText from './BankCreditDoubtText.svelte';
   import { signedAmount, totals } from './credit-lists';
   import BankCreditMatchReason from './BankCreditMatchReason.svelte';
+  import BankCreditVerdictText from './BankCreditVerdictText.svelte';
   import { TONES } from './state-colours';
   import { t } from 'texts:admin-bank';
 
@@ -47,6 +48,7 @@
             .map(({ booking_reference: reference, buyer }) => (buyer ? t('bank.order.of', { name: buyer }) : reference))
             .join(', ')}
           {#if doubt}<span class="small dim text"><BankCreditDoubtText {line} /></span>{/if}
+          <span class="small dim text"><BankCreditVerdictText {line} /></span>
           {#each line.suggestions ?? [] as suggestion (suggestion.order)}<BankCreditMatchReason {suggestion} />{/each}
         </td>
       </tr>

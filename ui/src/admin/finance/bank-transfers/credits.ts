@@ -10,7 +10,9 @@ export type Decision = 'assign' | 'ignore' | 'returned';
 
 const DECISIONS: Record<string, Decision[]> = { unmatched: ['assign', 'ignore'], ignored: ['assign'], short: ['assign', 'returned'], to_return: ['returned', 'assign'] };
 /** The most likely one comes first. */
-export const decisionsFor = ({ state, doubt }: Credit): Decision[] => {
+export const decisionsFor = ({ state, doubt, rest }: Credit): Decision[] => {
+  // Part of an invoice counts at once, and leaves nothing to decide.
+  if (state === 'short' && !rest.amount) return [];
   const decisions = DECISIONS[state] ?? [];
   if (doubt === 'reversal') return decisions.filter((decision) => decision !== 'assign');
   return doubt === 'reversed' && state === 'unmatched' ? ['ignore', 'assign'] : decisions;

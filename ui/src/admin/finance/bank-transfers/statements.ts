@@ -3,16 +3,19 @@
 import { client, drawn, type Schemas } from '$lib/api/client';
 import { read, Refused } from '$lib/api/problem';
 import { credentials } from '$admin/shared/session/session.svelte';
-import type { Role } from './columns';
 
 export const MEGABYTES_MAX = 10;
+
+/** What staff have said about a file. `roles` is a column mapping to try instead of the saved or recognised one. */
+export type Answers = Partial<Record<'roles' | 'outgoing' | 'date_order' | 'from' | 'until', string>>;
 
 /** Is told which share of the file has been sent, from 0 to 1. */
 type OnProgress = (share: number) => void;
 
-async function upload(path: string, file: Blob, onprogress: OnProgress): Promise<XMLHttpRequest> {
+async function upload(path: string, file: Blob, answers: Answers, onprogress: OnProgress): Promise<XMLHttpRequest> {
   const request = new XMLHttpRequest();
-  request.open('POST', path);
+  const query = new URLSearchParams(Object.entries(answers).filter(([, answer]) => answer));
+  request.open('POST', `${path}?${query}`);
   request.responseType = 'json';
   const headers = { ...credentials(), 'content-type': 'application/octet-stream', 'idempotency-key': drawn() };
   for (const [name, value] of Object.entries(headers)) request.setRequestHeader(name, value);
@@ -28,19 +31,22 @@ async function upload(path: string, file: Blob, onprogress: OnProgress): Promise
   return request;
 }
 
-/** Says what importing would do. `roles` is a column mapping to try instead of the saved or recognised one. */
+/** Says what importing would do. */
 export async function previewStatement(
   file: Blob,
-  roles: readonly Role[] | undefined,
+  answers: Answers,
   onprogress: OnProgress,
 ): Promise<Schemas['BankPreview']> {
-  const query = roles ? `?roles=${roles.join(',')}` : '';
-  const request = await upload(`/api/v1/bank-statement-previews${query}`, file, onprogress);
+  const request = await upload('/api/v1/bank-statement-previews', file, answers, onprogress);
   return request.response as Schemas['BankPreview'];
 }
 
-export async function importStatement(file: Blob, onprogress: OnProgress): Promise<Schemas['BankImport']> {
-  const request = await upload('/api/v1/bank-statements', file, onprogress);
+export async function importStatement(
+  file: Blob,
+  answers: Answers,
+  onprogress: OnProgress,
+): Promise<Schemas['BankImport']> {
+  const request = await upload('/api/v1/bank-statements', file, answers, onprogress);
   // A follower answers a write before it has applied it. This read waits until it has, so that the lists include the
   // new credits.
   const headers = { 'x-min-log-index': request.getResponseHeader('x-log-index') ?? '0' };

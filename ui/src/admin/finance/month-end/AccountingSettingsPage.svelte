@@ -48,6 +48,10 @@
     });
   }
 
+  /** A customer's account has one digit more than the others. */
+  const highestAccount = (name: string, { account_length: digits }: Settings['datev']) =>
+    10 ** (digits + Number(name === 'receivables')) - 1;
+
   /** A key that ends in `_other` would be a plural form. */
   const accountName = (name: string) => sayIf(`month.account.${name.replace('_other', '-other')}`) ?? name;
 </script>
@@ -115,7 +119,13 @@
           {#each Object.entries(settings.datev.standard_accounts ?? {}).sort(([, a], [, b]) => a - b) as [name, standard] (name)}
             <label class="field">
               <span>{accountName(name)}</span>
-              <input type="number" min="1" placeholder={String(standard)} bind:value={accounts[name]} />
+              <input
+                type="number"
+                min="1"
+                max={highestAccount(name, settings.datev)}
+                placeholder={String(standard)}
+                bind:value={accounts[name]}
+              />
             </label>
           {/each}
         </div>

@@ -15,15 +15,22 @@
     ...(may('bank') && {
       payouts: ['/admin/bank', t('month.check.import')],
       statements: ['/admin/bank', t('month.check.import')],
+      statement_gaps: ['/admin/bank', t('month.check.import')],
     }),
     bank: ['/admin/bank/credits', t('month.check.bank.link')],
     provider_balance: ['https://dashboard.stripe.com/balance', t('month.check.provider_balance.link')],
-    ...(role() === 'owner' && { provider_read: ['/admin/payments', t('month.check.provider_read.link')] }),
+    ...(role() === 'owner' && {
+      provider_read: ['/admin/payments', t('month.check.provider_read.link')],
+      test_sales: ['/admin/payments', t('month.check.open')],
+    }),
   });
   const link = $derived(links[kind]);
 </script>
 
 <p class="small dim">{t(month.closed_at ? 'month.check.accepted' : `month.check.${kind}.do`)}</p>
+{#if kind === 'statement_gaps' && month.gap_reason}
+  <p class="small">{t('month.check.statement_gaps.reason', { reason: month.gap_reason })}</p>
+{/if}
 {#if kind === 'recorded_transfers'}<UnconfirmedTransferList {month} />{/if}
 {#if link && !month.closed_at}
   {@const [href, label] = link}

@@ -4,6 +4,8 @@
   import { amountIn } from '$admin/kit/money/format';
   import Sums from '$admin/finance/books/Sums.svelte';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
+  import Field from '$admin/kit/Field.svelte';
+  import { REASON_CHARS_MAX } from '$admin/kit/limits';
   import MonthCheckAdvice from './MonthCheckAdvice.svelte';
   import { describeProblem } from './checks';
   import type { Month } from './months';
@@ -13,13 +15,15 @@
   let { month, ondone }: { month: Month; ondone: () => void } = $props();
   const warnings = $derived(month.checks.filter((check) => check.status === 'warning'));
   let accepted: string[] = $state([]);
+  let gapReason = $state('');
+  const lacksReason = $derived(!!month.statement_gaps?.length && !gapReason.trim());
   const lines = $derived(
-    month.sections.flatMap(({ currency, takings, tax }) => [
-      { name: t('month.takings'), value: amountIn(currency)(takings) },
+    month.sections.flatMap(({ currency, net_receipts, tax }) => [
+      { name: t('month.net_receipts'), value: amountIn(currency)(net_receipts) },
       { name: t('month.tax'), value: amountIn(currency)(tax) },
     ]),
   );
-  const body = $derived({ accept_warnings: warnings.length > 0, entries: month.entries });
+  const body = $derived({ accept_warnings: warnings.length > 0, entries: month.entries, gap_reason: gapReason });
 
   async function close(headers: Record<string, string>): Promise<void> {
     const params = { path: { month: month.month } };
@@ -31,7 +35,7 @@
 <ActionDialog
   title={t('month.close.title', { month: monthName(month.month) })}
   does={t('month.close.do')}
-  ready={accepted.length === warnings.length}
+  ready={accepted.length === warnings.length && !lacksReason}
   request={body}
   run={close}
   onno={ondone}
@@ -48,5 +52,13 @@
       </label>
       {#if check.kind !== 'order'}<MonthCheckAdvice {month} kind={check.kind} />{/if}
     </div>
+    {#if check.kind === 'statement_gaps'}
+      <Field
+        label={t('month.close.gap')}
+        hint={t('month.close.gap.hint')}
+        maxlength={REASON_CHARS_MAX}
+        bind:value={gapReason}
+      />
+    {/if}
   {/each}
 </ActionDialog>

@@ -6,7 +6,7 @@
 
   let { section }: { section: Section } = $props();
   const figures = $derived([
-    ['takings', section.takings],
+    ['net_receipts', section.net_receipts],
     ['earned', section.earned],
     ['deferred', section.deferred_revenue.closing],
     ['tax', section.tax],

@@ -13,24 +13,17 @@
   const labels = $derived([t('month.net'), t('month.vat'), t('month.gross')]);
   const rows = $derived(KINDS.flatMap((kind) => (section[kind] ?? []).map((row) => ({ kind, ...row }))));
   const gross = $derived(sum(rows.map((row) => row.gross)));
-  // Takings include levies, as in the reports.
-  const sales = $derived(
-    sum(
-      [...section.tickets, ...section.fees, ...(section.extras ?? []), ...(section.memberships ?? [])].map(
-        (row) => row.gross,
-      ),
-    ) + (section.levies ?? 0),
-  );
   const change = ({ opening, closing }: Section['refunds_due']) => closing - opening;
   const steps = $derived.by(() => {
     const known = [
+      { name: t('month.step.imported'), by: -(section.imported ?? 0) },
       { name: t('month.step.gifts'), by: change(section.gift_vouchers) },
       { name: t('month.step.refunds'), by: change(section.refunds_due) },
       { name: t('month.step.invoices'), by: -change(section.unpaid_invoices) },
       { name: t('month.step.rounding'), by: section.rounding },
     ];
     // Tickets that were voided for a chargeback are already out of the sales, so only the rest of it is a step.
-    const chargebacks = section.bank ? section.takings - sales - sum(known.map(({ by }) => by)) : 0;
+    const chargebacks = section.bank ? section.net_receipts - section.takings - sum(known.map(({ by }) => by)) : 0;
     return [...known, { name: t('month.step.chargebacks'), by: chargebacks }].filter(({ by }) => by);
   });
   const apart = $derived(
@@ -47,12 +40,9 @@
       <summary>{t('month.steps')}</summary>
       <Sums
         lines={[
-          {
-            name: t(section.imported ? 'month.step.sales.own' : 'month.step.sales'),
-            value: amountIn(currency)(sales),
-          },
+          { name: t('month.step.sales'), value: amountIn(currency)(section.takings) },
           ...steps.map(({ name, by }) => ({ name, value: signedIn(currency)(by) })),
-          { name: t('month.takings'), value: amountIn(currency)(section.takings), total: true },
+          { name: t('month.net_receipts'), value: amountIn(currency)(section.net_receipts), total: true },
         ]}
       />
     </details>

@@ -9,9 +9,9 @@
 
   let { month, section, suffix }: { month: Month; section: Section; suffix: string } = $props();
   const currency = $derived(section.currency);
-  const labels = $derived([t('month.received'), t('month.paid-back'), t('month.takings')]);
+  const labels = $derived([t('month.received'), t('month.paid-back'), t('month.net_receipts')]);
   const total = (side: 'received' | 'paid_out') => sum(section.methods.map((flow) => flow[side]));
-  // Months that were closed without a comparison with the bank do not deduct chargebacks from their takings.
+  // Months that were closed without a comparison with the bank do not deduct chargebacks from their net receipts.
   const chargebacks = $derived(section.bank ? section.provider.chargebacks : 0);
   const donations = $derived(section.donations ?? 0);
 
@@ -26,7 +26,12 @@
       const source = t('month.against.terminal', { count: totals, all: closings });
       return { source, difference: section.card_differences };
     }
-    if (method === 'transfer' && section.bank && hasPassed(month, 'statements', 'recorded_transfers', 'credits')) {
+    if (
+      method === 'transfer' &&
+      section.bank &&
+      !month.statement_gaps?.length &&
+      hasPassed(month, 'statements', 'recorded_transfers', 'credits')
+    ) {
       return { source: t('month.against.statement'), difference: section.bank.difference };
     }
     const { difference } = section.provider;
@@ -37,7 +42,7 @@
   }
 </script>
 
-<TableCard title={t('month.takings') + suffix} hint={t('month.takings.about')}>
+<TableCard title={t('month.net_receipts') + suffix} hint={t('month.net_receipts.about')}>
   <thead>
     <tr>
       <th scope="col">{t('month.method')}</th>
@@ -78,7 +83,7 @@
       <th scope="row">{t('month.total')}</th>
       <AmountCells
         {labels}
-        values={[total('received') - donations, chargebacks - total('paid_out'), section.takings]}
+        values={[total('received') - donations, chargebacks - total('paid_out'), section.net_receipts]}
         {currency}
       />
       <td></td>

@@ -21,6 +21,12 @@ export function describeProblem(month: Month, { kind, status, count }: Check): s
       kind === 'statements' ? [month.statement_until, 'UTC'] : [month.provider_until, month.time_zone];
     return until ? t(`month.check.${kind}.not`, { day: dayName(until, zone) }) : t(`month.check.${kind}.never`);
   }
+  if (kind === 'statement_gaps') {
+    const gaps = (month.statement_gaps ?? []).map(({ first_day: first, last_day: last }) =>
+      first === last ? dayName(first) : `${dayName(first)} – ${dayName(last)}`,
+    );
+    return t('month.check.statement_gaps.not', { days: gaps.join(', ') });
+  }
   if (kind === 'bank' || kind === 'provider_balance') {
     return t(`month.check.${kind}.not`, { amount: differences(month, kind === 'bank' ? 'bank' : 'provider') });
   }

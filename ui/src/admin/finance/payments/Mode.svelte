@@ -45,7 +45,8 @@
 {#if asks}
   <Confirm title={word(`stripe.switch.${asks}.sure`)} does={word(`stripe.switch.${asks}`)} busy={work.busy} onyes={change} onno={() => (asks = undefined)}>
     <p><strong>{meaning(asks)}</strong></p>
-    <p>{word('stripe.switch.earlier')}</p>
+    {#if now === 'test' && settings.test_sales}<p class="note warn" data-test-sales>{word('stripe.switch.voids', { n: settings.test_sales })}</p>{/if}
+    <p>{word(now === 'test' ? 'stripe.switch.earlier.test' : 'stripe.switch.earlier')}</p>
     {#if asks === 'live'}<p>{word('stripe.switch.check')}</p>{/if}
   </Confirm>
 {/if}

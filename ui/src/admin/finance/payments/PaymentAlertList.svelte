@@ -1,12 +1,13 @@
 <!-- What keeps the organisation from taking or returning money online, each with its remedy. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { money } from '$lib/i18n/format';
+  import { list, money } from '$lib/i18n/format';
   import Filled from '$lib/components/Filled.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { dateTime } from '$admin/kit/time/days';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { role } from '$admin/shared/session/session.svelte';
+  import { stripeMethodName } from './stripe-method-names';
   import { t } from 'texts:admin-payments';
 
   let { alerts, onchecked }: { alerts: Schemas['PaymentAlerts']; onchecked: () => Promise<void> } = $props();
@@ -41,6 +42,17 @@
     {/if}
   </section>
   {#if work.problem}<Refusal problem={work.problem} />{/if}
+{/if}
+{#if alerts.refused_methods?.length}
+  <section class="note warn" aria-labelledby="methods-refused" data-alert="methods">
+    <h2 id="methods-refused">
+      {t('stripe.alert.methods', { methods: list(alerts.refused_methods.map(stripeMethodName)) })}
+    </h2>
+    <p>
+      {t('stripe.alert.methods.more')}
+      {t(alerts.own_account ? 'stripe.alert.methods.own' : 'stripe.alert.remedy.shared')}
+    </p>
+  </section>
 {/if}
 {#if waiting}
   <section class="note warn" aria-labelledby="refunds-waiting" data-alert="balance">

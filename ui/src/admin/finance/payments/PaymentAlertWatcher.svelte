@@ -13,6 +13,6 @@
   repeat(EVERY_MS, load);
 </script>
 
-{#if alerts && (alerts.refusals || alerts.account_problem || alerts.refunds_awaiting_balance)}
+{#if alerts && (alerts.refusals || alerts.account_problem || alerts.refunds_awaiting_balance || alerts.refused_methods?.length)}
   {#await import('./PaymentAlertList.svelte') then { default: Alerts }}<Alerts {alerts} onchecked={load} />{/await}
 {/if}

@@ -6,7 +6,7 @@
   import { word } from 'texts:admin-payments';
 
   let { ready }: { ready: boolean } = $props();
-  const STEPS = ['page', 'release', 'decline', 'refund'] as const;
+  const STEPS = ['page', 'release', 'decline', 'refund', 'methods'] as const;
   /** Above Stripe's minimum in whatever currency the account is paid out. */
   const AMOUNT = { amount: 1_000, currency: 'EUR' };
   const work = new Work();

@@ -5,20 +5,13 @@
   import { amountIn, signedIn } from '$admin/kit/money/format';
   import Sums from '$admin/finance/books/Sums.svelte';
   import { methodName } from '$admin/kit/money/words';
-  import { type MoneyReport, reconcile, tillDifferences } from './figures';
+  import { type Figures, type MoneyReport, reconcile, tillDifferences } from './figures';
   import { word } from 'texts:admin-reports';
 
-  let { money, takings, donations, currency, suffix }: { money: MoneyReport; takings: number; donations: number; currency: string; suffix: string } = $props();
+  let { money, figures, currency, suffix }: { money: MoneyReport; figures: Figures; currency: string; suffix: string } = $props();
   const id = $props.id();
   const [amount, signed] = $derived([amountIn(currency), signedIn(currency)]);
-  const { received, expected } = $derived(reconcile(takings, money, donations));
-  const adjustments = $derived([
-    { name: word('reports.column.donations'), by: donations },
-    { name: word('reports.money.rounding'), by: money.rounding },
-    { name: word('reports.money.refunds'), by: money.refunds_due },
-    { name: word('reports.money.gifts'), by: money.gift_vouchers },
-    { name: word('reports.money.invoices'), by: -money.unpaid_invoices },
-  ].filter(({ by }) => by));
+  const { steps, received, expected } = $derived(reconcile(figures, money));
   const differences = $derived(tillDifferences(money));
   const total = (side: 'received' | 'paid_out') => money.methods.reduce((sum, one) => sum + one[side], 0);
 </script>
@@ -34,11 +27,11 @@
     <div class="table-scroll" tabindex="0" role="group" aria-labelledby="{id}-flow">
       <table class="list-table">
         <thead><tr><th scope="col">{word('reports.money.method')}</th><th scope="col" class="n">{word('reports.money.in')}</th><th scope="col" class="n">{word('reports.money.out')}</th><th scope="col" class="n">{word('reports.money.net')}</th></tr></thead>
-        <tbody>{#each money.methods as one (one.method)}<tr><th scope="row">{methodName(one.method)}</th>{@render flow(one.received, one.paid_out)}</tr>{/each}</tbody>
-        <tfoot><tr><th scope="row">{word('reports.total')}</th>{@render flow(total('received'), total('paid_out'))}</tr></tfoot>
+        <tbody>{#each money.methods as one (one.method)}<tr><th scope="row">{methodName(one.method)}</th>{@render flow(one.received, one.paid_out)}</tr>{/each}
+          {#if money.chargebacks}<tr><th scope="row">{word('reports.money.chargebacks')}</th>{@render flow(0, -money.chargebacks)}</tr>{/if}</tbody>
+        <tfoot><tr><th scope="row">{word('reports.total')}</th>{@render flow(total('received'), total('paid_out') - money.chargebacks)}</tr></tfoot>
       </table>
     </div>
-    {#if money.chargebacks}<footer><Sums lines={[{ name: word('reports.money.chargebacks'), value: signed(money.chargebacks) }]} /></footer>{/if}
     {#if money.movements}
       <footer><Sums lines={[{ name: word('reports.money.movements'), value: signed(money.movements) }]} /></footer>
     {/if}
@@ -47,8 +40,8 @@
     <header><h2 id="{id}-check">{word('reports.money.check')}{suffix}</h2>{#if received === expected && differences.length}<span class="tag push warn">{word('reports.money.tills_differ')}</span>{:else}<Agrees difference={received - expected} {currency} />{/if}</header>
     <div class="in">
       <Sums lines={[
-        { name: word('reports.column.takings'), value: amount(takings) },
-        ...adjustments.map(({ name, by }) => ({ name, value: signed(by) })),
+        { name: word('reports.column.takings'), value: amount(figures.takings) },
+        ...steps.map(([step, by]) => ({ name: word(`reports.money.${step}`), value: signed(by) })),
         { name: word('reports.money.expected'), value: amount(expected), total: true },
         { name: word('reports.money.net'), value: amount(received) },
         ...differences.map(({ kind, by }) => ({ name: word(`reports.money.${kind}`), value: signed(by) })),

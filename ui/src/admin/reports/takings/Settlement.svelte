@@ -58,7 +58,7 @@
       {@const suffix = report.sections.length > 1 ? ` (${section.currency})` : ''}
       {#if section.rows.length}<Takings {section} filter={made} {suffix} />{/if}
       {#if section.rows.some((row) => row.house)}<Attendance rows={section.rows} {suffix} />{/if}
-      {#if section.money}<Money money={section.money} takings={section.total.takings} donations={section.total.donations ?? 0} currency={section.currency} {suffix} />{/if}
+      {#if section.money}<Money money={section.money} figures={section.total} currency={section.currency} {suffix} />{/if}
     {:else}
       <div class="card empty">
         <h2>{word('reports.empty')}</h2>

@@ -11,7 +11,7 @@
   const id = $props.id();
   // Staff sell nothing online, so by person that column would only have their refunds and exchanges.
   const used = $derived(columnsOf(section.rows).filter((column) => column !== 'online' || filter.by !== 'person'));
-  const format = (column: Column, value: number) => (isCount(column) ? count(value) : amountIn(section.currency)(column === 'refunded' ? -value : value));
+  const format = (column: Column, value: number) => (isCount(column) ? count(value) : amountIn(section.currency)(column === 'refunded' || column === 'written_off' ? -value : value));
   const main = $derived(used.filter((column) => MAIN.includes(column)));
   const parts = $derived(used.filter((column) => !MAIN.includes(column)));
   const ROOMY_MAX = 8;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { columnsOf, everyDay, noShows, reconcile, stacked, tillDifferences } from './figures';
+import { columnsOf, everyDay, type MoneyReport, noShows, reconcile, stacked, tillDifferences } from './figures';
 
-const figures = { tickets: 2, free: 0, returned: 0, exchanged: 0, exchanged_in: 0, exchanged_out: 0, sold: 2_000, refunded: 0, takings: 2_000, online: 0, fees: 0, discounts: 0, tax: 0, net: 2_000, taxed_gift_vouchers: 0 };
+const figures = { tickets: 2, free: 0, returned: 0, exchanged: 0, exchanged_in: 0, exchanged_out: 0, sold: 2_000, refunded: 0, takings: 2_000, online: 0, fees: 0, discounts: 0, tax: 0, net: 2_000, taxed_gift_vouchers: 0, written_off: 0, imported: 0, levies: 0 };
 
 test('empty columns are left out', () => {
   expect(columnsOf([{ figures }])).toEqual(['tickets', 'takings', 'tax', 'net']);
@@ -24,9 +24,11 @@ test('no-shows are only counted once the show has begun and tickets were scanned
 });
 
 test('vouchers and refunds that are owed add to the money, and unpaid invoices take from it', () => {
-  const money = { methods: [{ method: 'cash' as const, received: 12_002, received_count: 4, paid_out: 1_000, paid_out_count: 1 }], rounding: 2, refunds_due: 500, gift_vouchers: 2_500, unpaid_invoices: 2_000 };
-  expect(reconcile(10_000, money)).toEqual({ received: 11_002, expected: 11_002 });
-  expect(reconcile(9_000, money, 1_000)).toEqual({ received: 11_002, expected: 11_002 });
+  const money = { methods: [{ method: 'cash' as const, received: 12_002, received_count: 4, paid_out: 1_000, paid_out_count: 1 }], rounding: 2, refunds_due: 500, gift_vouchers: 2_500, unpaid_invoices: 2_000, chargebacks: 0, losses: 0 } as MoneyReport;
+  expect(reconcile({ ...figures, takings: 10_000 }, money)).toMatchObject({ received: 11_002, expected: 11_002 });
+  // Of a chargeback of 700, 200 was one of the donations of 1,000.
+  const total = { ...figures, takings: 9_300, imported: 300, donations: 800 };
+  expect(reconcile(total, { ...money, chargebacks: -700, losses: 500 })).toMatchObject({ received: 10_302, expected: 10_302 });
 });
 
 test('cash and card differences are both shown, even if they cancel out', () => {

@@ -9,11 +9,11 @@ export type Figures = Section['total'];
 export type MoneyReport = NonNullable<Section['money']>;
 
 const COUNTS = ['tickets', 'free', 'returned', 'exchanged_in', 'exchanged_out'] as const;
-const AMOUNTS = ['sold', 'refunded', 'exchanged', 'takings', 'online', 'fees', 'extras', 'memberships', 'discounts', 'taxed_gift_vouchers', 'tax', 'net', 'donations'] as const;
+const AMOUNTS = ['sold', 'refunded', 'exchanged', 'written_off', 'takings', 'online', 'fees', 'extras', 'memberships', 'discounts', 'imported', 'taxed_gift_vouchers', 'tax', 'levies', 'net', 'donations'] as const;
 export type Column = (typeof COUNTS | typeof AMOUNTS)[number];
 const ALWAYS: Column[] = ['tickets', 'takings', 'tax', 'net'];
-/** The other columns go into a second table, because all together are wider than a laptop. */
-export const MAIN: Column[] = [...ALWAYS, 'returned', 'sold', 'refunded', 'exchanged', 'donations'];
+/** These lead from sales to takings, and on to the net amount. The others go into a second table, to fit a laptop. */
+export const MAIN: Column[] = [...ALWAYS, 'returned', 'sold', 'refunded', 'exchanged', 'written_off', 'imported', 'taxed_gift_vouchers', 'levies', 'donations'];
 /** Longer stretches are drawn without their empty days. */
 const MOST_DAYS = 731;
 
@@ -21,7 +21,7 @@ export const isCount = (column: Column): boolean => COUNTS.some((one) => one ===
 
 /** Columns with nothing in them are left out, and so are sales where they would only repeat the takings. */
 export function columnsOf(rows: Pick<Row, 'figures'>[]): Column[] {
-  const isUsed = (column: Column) => rows.some(({ figures }) => (column === 'sold' ? figures.refunded || figures.exchanged : figures[column]));
+  const isUsed = (column: Column) => rows.some(({ figures }) => (column === 'sold' ? figures.refunded || figures.exchanged || figures.written_off : figures[column]));
   return [...COUNTS, ...AMOUNTS].filter((column) => ALWAYS.includes(column) || isUsed(column));
 }
 
@@ -44,11 +44,21 @@ export function noShows({ house, starts_at }: Pick<Row, 'house' | 'starts_at'>, 
   return house?.admitted && Date.parse(starts_at ?? '') <= now ? Math.max(0, house.sold - house.admitted) : undefined;
 }
 
-/** The money that changed hands, and the money that the takings and donations account for. The two should be equal. */
-export function reconcile(takings: number, money: Pick<MoneyReport, 'methods' | 'rounding' | 'refunds_due' | 'gift_vouchers' | 'unpaid_invoices'>, donations = 0): { received: number; expected: number } {
+/** The steps from the takings to the money that changed hands. */
+export function reconcile(total: Figures, money: MoneyReport) {
+  const steps = ([
+    ['imported', -total.imported],
+    ['donations', total.donations ?? 0],
+    ['losses', -money.losses],
+    ['rounding', money.rounding],
+    ['refunds', money.refunds_due],
+    ['gifts', money.gift_vouchers],
+    ['invoices', -money.unpaid_invoices],
+  ] as const).filter(([, by]) => by);
   return {
-    received: money.methods.reduce((sum, one) => sum + one.received - one.paid_out, 0),
-    expected: takings + donations + money.rounding + money.refunds_due + money.gift_vouchers - money.unpaid_invoices,
+    steps,
+    received: money.methods.reduce((sum, one) => sum + one.received - one.paid_out, money.chargebacks),
+    expected: steps.reduce((sum, [, by]) => sum + by, total.takings),
   };
 }
 

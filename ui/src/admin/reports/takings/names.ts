@@ -8,9 +8,9 @@ import type { Filter, Grouping } from '$admin/shared/reports/filter';
 import { word } from 'texts:admin-reports';
 
 export function rowName(by: Grouping, { key, name, starts_at, zone, figures }: Row): string {
-  // Memberships and donations belong to no performance, and donations have no tax rate.
-  if (!key && figures.memberships && ['event', 'showtime'].includes(by)) return word(figures.donations ? 'reports.memberships.donations' : 'reports.memberships');
-  if (!key && figures.donations && ['event', 'showtime', 'tax'].includes(by)) return word('reports.column.donations');
+  if (!key && ['event', 'showtime'].includes(by) && (figures.memberships || figures.donations || figures.taxed_gift_vouchers)) return word('reports.without_performance');
+  // Donations have no tax rate.
+  if (!key && by === 'tax' && figures.donations) return word('reports.column.donations');
   if (!key) return sayIf(`reports.none.${by}`) ?? word('reports.none');
   if (by === 'showtime' && starts_at) return `${dateTime(starts_at, zone ?? 'UTC')} · ${name}`;
   if (by === 'day') return calendarDay(key);

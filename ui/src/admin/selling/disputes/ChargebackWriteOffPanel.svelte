@@ -7,6 +7,7 @@
   import { chargebackOwed } from '$admin/selling/orders/balance';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
+  import { isOnlyRefunded } from './dashboard-refunds';
   import { t } from 'texts:admin-orders+admin-payments';
 
   type Props = { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void; onpay: () => void };
@@ -14,6 +15,8 @@
   const PATH = '/api/v1/orders/{order}/write-off';
   const work = new Work();
   const { balance, unpaid } = $derived(order);
+  const advice = $derived(isOnlyRefunded(order) ? 'dispute.dashboard.write_off' : 'dispute.write_off.more');
+  const coversUnpaid = $derived(!!(balance?.written_off ? balance.unpaid_written_off : unpaid)?.amount);
 
   const toggle = () =>
     work.do(async () => {
@@ -27,7 +30,8 @@
 {/if}
 {#if balance && chargebackOwed(order).amount}
   <p class="row">
-    <span role="status">{t(balance.written_off ? 'dispute.written_off' : 'dispute.write_off.more')}</span>
+    <span role="status">{t(balance.written_off ? 'dispute.written_off' : advice)}</span>
+    {#if coversUnpaid && may('manage')}{t('owed.write_off.both')}{/if}
     <!-- A payment goes to an unpaid amount first, which has its own button. -->
     {#if (may('sell') || may('bank')) && !unpaid?.amount}
       <button class="button" type="button" onclick={onpay}>{t('owed.record')}</button>

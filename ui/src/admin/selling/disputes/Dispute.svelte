@@ -6,13 +6,14 @@
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { dateTime } from '$admin/kit/time/days';
+  import { isDashboardRefund } from './dashboard-refunds';
   import { word } from 'texts:admin-payments';
 
   let { dispute }: { dispute: Schemas['Dispute'] } = $props();
 </script>
 
-<span data-dispute={dispute.state}><strong><Exact text={money(dispute.amount)} />: {word(`dispute.${dispute.state}` as 'dispute.won')}</strong>
-  · {sayIf(`dispute.why.${dispute.reason}`) ?? dispute.reason.replaceAll('_', ' ')}
+<span data-dispute={dispute.state}><strong><Exact text={money(dispute.amount)} />: {word(!isDashboardRefund(dispute) ? (`dispute.${dispute.state}` as 'dispute.won') : dispute.state === 'lost' ? 'dispute.dashboard.made' : 'dispute.dashboard.failed')}</strong>
+  {#if !isDashboardRefund(dispute)}· {sayIf(`dispute.why.${dispute.reason}`) ?? dispute.reason.replaceAll('_', ' ')}{/if}
   {#if dispute.state === 'needs_response' && dispute.respond_by}· {word('dispute.by', { when: dateTime(dispute.respond_by) })}{/if}
   · <span class="small reference"><Filled text={word('dispute.reference')} reference={dispute.reference} /></span></span>
 

@@ -6,6 +6,7 @@
   import { LANGUAGES, language, say } from '$lib/i18n/words.svelte';
   import { Work } from '$lib/components/work.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
+  import { dateOnly } from '$admin/kit/time/days';
   import { type Customer, customerName, type Details, pathOf, readCustomer } from '$admin/shared/customers/customer';
   import CountryField from '$admin/shared/books/CountryField.svelte';
   import Preview from '$admin/shared/books/InvoicePreview.svelte';
@@ -29,6 +30,7 @@
   const problem = $derived(work.problem ?? draft.problem);
   // An invoice that an exchange has cancelled only supplies the details for the new one.
   const corrected = $derived(order.invoice_missing?.length ? undefined : replaces);
+  const [dueBefore, dueAfter] = $derived([corrected?.due_at, preview?.invoice.due_at].map((at) => at && dateOnly(at)));
   const lacks = (detail: string) => !!preview?.missing.includes(detail);
   const needsSeller = $derived(problem?.reason === 'seller-missing');
 
@@ -62,7 +64,7 @@
 <!-- The settings may have been completed in another tab. -->
 <svelte:window onfocus={draft.reload} />
 
-<Confirm title={word(corrected ? 'billing.correct' : 'billing.issue')} does={word(corrected ? 'billing.correct.do' : 'billing.issue')} busy={work.busy} ready={draft.isCurrent || !!draft.problem} onyes={issue} {onno}>
+<Confirm title={word(corrected ? 'billing.correct' : 'billing.issue')} does={word(corrected ? 'billing.correct.do' : 'billing.issue')} busy={work.busy} ready={(draft.isCurrent && !preview?.unprintable.length) || !!draft.problem} onyes={issue} {onno}>
   <p>{corrected ? word('billing.correct.more', { number: corrected.number }) : word('billing.issue.more')} {order.buyer.email ? word('billing.mailed', { email: order.buyer.email }) : ''}</p>
   <label class="field"><span>{word('billing.name')}</span><input required maxlength="200" autocomplete="off" bind:value={buyer.name} /></label>
   <label class="field"><span>{word('billing.address')}</span><textarea rows="3" required={lacks('buyer.address')} maxlength="500" bind:value={buyer.address}></textarea></label>
@@ -76,6 +78,7 @@
   {#if preview?.invoice.exemption_reason || lacks('exemption_reason')}
     <label class="field"><span>{invoices('invoices.exemption')}</span><input required={lacks('exemption_reason')} maxlength="300" autocomplete="off" placeholder={preview?.invoice.exemption_reason ?? ''} bind:value={exemption} /></label>
   {/if}
+  {#if dueBefore && dueAfter && dueBefore !== dueAfter}<p class="note">{word('billing.correct.due', { before: dueBefore, after: dueAfter })}</p>{/if}
   {#if preview}<Preview {preview} />{/if}
   {#if needsSeller}<div class="note warn" role="alert"><p>{word('billing.seller')} {#if may('manage')}<a href="/admin/seller" target="_blank">{word('billing.seller.link')}</a>{/if}</p></div>
   {:else if problem}<Refusal {problem} />{/if}

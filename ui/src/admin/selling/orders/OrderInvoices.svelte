@@ -1,12 +1,13 @@
 <!-- The invoices and credit notes of an order. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { untrack } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import { Work } from '$lib/components/work.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { may } from '$admin/shared/session/session.svelte';
+  import InvoiceStateTag from '$admin/shared/books/InvoiceStateTag.svelte';
   import IssueInvoice from './IssueInvoice.svelte';
   import { savePdf } from './pdf';
   import { word } from 'texts:admin-orders';
@@ -19,7 +20,12 @@
   const load = () => work.do(async () => {
     items = (await given(client.GET('/api/v1/orders/{order}/invoices', { params: { path: { order: order.id } } }))).items.toSorted((a, b) => a.sequence - b.sequence);
   });
-  onMount(load);
+  // A payment or a write-off changes an invoice's state.
+  const unpaid = $derived(order.unpaid?.amount);
+  $effect(() => {
+    void unpaid;
+    void untrack(load);
+  });
 </script>
 
 <h2 class="rule">{word('billing')}</h2>
@@ -28,7 +34,7 @@
   <ul class="plain" data-invoices>
     {#each items as invoice (invoice.sequence)}
       {@const name = word(invoice.kind === 'invoice' ? 'billing.invoice' : 'billing.credit_note', { number: invoice.number })}
-      <li><span>{name}</span><span class="num push"><Exact text={money({ amount: invoice.total, currency: invoice.currency })} /></span><button class="button quiet" type="button" aria-label="{name}, PDF" onclick={() => work.do(() => savePdf(invoice))}>PDF</button></li>
+      <li><span>{name} <InvoiceStateTag {invoice} /></span><span class="num push"><Exact text={money({ amount: invoice.total, currency: invoice.currency })} /></span><button class="button quiet" type="button" aria-label="{name}, PDF" onclick={() => work.do(() => savePdf(invoice))}>PDF</button></li>
     {:else}<li class="dim">{word('billing.none')}</li>{/each}
   </ul>
   {#if may('sell') && (order.tickets.some((ticket) => ticket.state === 'valid') || order.lines?.some(({ membership, refunded }) => membership && !refunded))}<p><button class="button quiet" type="button" onclick={() => (issuing = true)}>{word(latest && !order.invoice_missing?.length ? 'billing.correct' : 'billing.issue')}</button></p>{/if}

@@ -47,6 +47,7 @@
   import RecordWithdrawal from './WithdrawalRecordButton.svelte';
   import RecordTransfer from './RecordTransfer.svelte';
   import { previewRefund, refundPreview } from './refund-preview.svelte';
+  import WriteOff from './UnpaidWriteOffDialog.svelte';
   import Reprint from './Reprint.svelte';
   import Returned from './RefundDestinationList.svelte';
   import Receipts from '$admin/selling/receipts/ReceiptList.svelte';
@@ -75,7 +76,7 @@
   let keepFees = $state(false);
   let toVoucher = $state(false);
   let fund: string | null = $state(null);
-  let asks: 'refund' | 'cancel' | 'payment' | 'transfer' | 'holder' | 'print' | undefined = $state();
+  let asks: 'write_off' | 'write_off_undo' | 'refund' | 'cancel' | 'payment' | 'transfer' | 'holder' | 'print' | undefined = $state();
   let busy = $state(false);
   let done = $state('');
   let showsAllSteps = $state(false);
@@ -241,7 +242,10 @@
   {/each}
   {#if order.additions}<AdditionsDue additions={order.additions} />{/if}
   {#if order.unpaid?.amount}
-    <div class="note warn row"><strong><Filled text={word(isOnInvoice(order) ? 'owed.unpaid.more' : 'owed.payment.more')} amount={money(order.unpaid)} /></strong>{#if payBy}<span data-due><Filled text={word(isOverdue ? 'owed.overdue.since' : 'owed.by')} day={date(payBy, houseZone, { dateStyle: 'long' })} /></span>{/if}{#if recordsPayments}<span class="row push">{#if due && may('bank')}<button class="button" type="button" onclick={() => (asks = 'transfer')}>{word('owed.transfer.record')}</button>{/if}{#if may('sell') || !due}<button class="button" type="button" onclick={() => (asks = 'payment')}>{word(due && may('bank') ? 'owed.record.other' : 'owed.record')}</button>{/if}</span>{/if}</div>
+    <div class="note warn row"><strong><Filled text={word(isOnInvoice(order) ? 'owed.unpaid.more' : 'owed.payment.more')} amount={money(order.unpaid)} /></strong>{#if payBy}<span data-due><Filled text={word(isOverdue ? 'owed.overdue.since' : 'owed.by')} day={date(payBy, houseZone, { dateStyle: 'long' })} /></span>{/if}{#if recordsPayments}<span class="row push">{#if due && may('bank')}<button class="button" type="button" onclick={() => (asks = 'transfer')}>{word('owed.transfer.record')}</button>{/if}{#if may('sell') || !due}<button class="button" type="button" onclick={() => (asks = 'payment')}>{word(due && may('bank') ? 'owed.record.other' : 'owed.record')}</button>{/if}{#if may('manage')}<button class="button" type="button" onclick={() => (asks = 'write_off')}>{word('owed.write_off')}</button>{/if}</span>{/if}</div>
+  {/if}
+  {#if order.balance?.unpaid_written_off.amount}
+    <div class="note row" data-written-off><span role="status"><Filled text={word('owed.write_off.done')} amount={money(order.balance.unpaid_written_off)} /></span>{#if may('manage')}<button class="button push" type="button" onclick={() => (asks = 'write_off_undo')}>{word('owed.write_off.undo')}</button>{/if}</div>
   {/if}
   {#if order.invoice_missing?.length && !moving}<MissingInvoice missing={order.invoice_missing} onissue={() => (issuing = true)} />{/if}
   <PendingExchange {order} onchange={(now) => settled(now, '')} />
@@ -331,6 +335,8 @@
     <PayOut {order} refund={payingOut} ondone={(now) => settled(now, word('owed.payout.done'))} onno={() => (payingOut = undefined)} />
   {:else if asks === 'payment'}
     <RecordPayment order={id} unpaid={order.unpaid?.amount ? order.unpaid : chargebackOwed(order)} hasBank={!!due} ondone={(now) => settled(now, word('owed.record.done'))} onno={() => (asks = undefined)} />
+  {:else if asks === 'write_off' || asks === 'write_off_undo'}
+    <WriteOff {order} isUndo={asks === 'write_off_undo'} ondone={(now) => settled(now, '')} onno={() => (asks = undefined)} />
   {:else if asks === 'transfer' && due}
     <RecordTransfer {order} {due} ondone={({ state }) => { [asks, done] = [undefined, word(state === 'uncertain' ? 'owed.transfer.record.uncertain' : 'owed.transfer.record.done')]; void load(); }} onno={() => (asks = undefined)} />
   {:else if asks === 'holder' && picked[0]}

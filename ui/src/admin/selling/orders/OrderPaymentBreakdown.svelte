@@ -10,7 +10,10 @@
 
   let { order }: { order: Schemas['Order'] } = $props();
   const { balance, credit, credit_withheld: withheld } = $derived(order);
-  const writtenOff = $derived(balance?.written_off ? chargebackOwed(order) : undefined);
+  const writtenOff = $derived({
+    ...order.total,
+    amount: (balance?.unpaid_written_off.amount ?? 0) + (balance?.written_off ? chargebackOwed(order).amount : 0),
+  });
 </script>
 
 {#snippet line(name: string, amount: Money, href?: string)}
@@ -30,7 +33,8 @@
     {#each waysBack(balance) as way (way)}
       {@render line(t(`order.balance.${way}`), { ...balance[way], amount: -balance[way].amount })}
     {/each}
-    {#if writtenOff?.amount}{@render line(t('order.balance.written_off'), writtenOff)}{/if}
+    {#if balance.lost_donations.amount}{@render line(t('order.balance.lost_donations'), balance.lost_donations)}{/if}
+    {#if writtenOff.amount}{@render line(t('order.balance.written_off'), writtenOff)}{/if}
   </dl>
   {#if balance.disputed.amount || withheld?.amount || credit?.length}
     <dl>

@@ -13,6 +13,8 @@ const balance = (more: object = {}): Schemas['OrderBalance'] => ({
   owed_to_buyer: eur(0),
   owed_by_buyer: eur(0),
   repaid_twice: eur(0),
+  lost_donations: eur(0),
+  unpaid_written_off: eur(0),
   written_off: false,
   ...more,
 });
@@ -24,7 +26,7 @@ const open = (more: object) =>
 test('an order that was simply paid, or is simply unpaid, has no breakdown', () => {
   expect(needsBreakdown(balance())).toBe(false);
   expect(needsBreakdown(balance({ paid: [], owed_by_buyer: eur(5_000) }))).toBe(false);
-  for (const field of ['credited', 'disputed', 'owed_by_buyer', 'owed_to_buyer'])
+  for (const field of ['credited', 'disputed', 'owed_by_buyer', 'owed_to_buyer', 'unpaid_written_off'])
     expect(needsBreakdown(balance({ [field]: eur(1) }))).toBe(true);
 });
 

@@ -54,4 +54,5 @@ export const waysBack = (balance: Balance): (typeof WAYS_BACK)[number][] =>
 export const needsBreakdown = (balance: Balance): boolean =>
   waysBack(balance).length > 0 ||
   balance.disputed.amount > 0 ||
+  balance.unpaid_written_off.amount > 0 ||
   (balance.paid.length > 0 && (balance.owed_by_buyer.amount > 0 || balance.owed_to_buyer.amount > 0));

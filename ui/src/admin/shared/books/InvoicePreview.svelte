@@ -19,6 +19,8 @@
   const invoice = $derived(preview.invoice);
   const amount = $derived(amountIn(invoice.currency));
   const missing = $derived(DETAILS.filter((detail) => preview.missing.includes(detail)));
+  const PRINTED = ['seller.name', 'seller.address', 'buyer.name', 'buyer.address'] as const;
+  const unprintable = $derived(PRINTED.filter((detail) => preview.unprintable.includes(detail)));
   const net = $derived(invoice.taxes.reduce((total, { gross, tax }) => total + gross - tax, 0));
   const countries = $derived(new Intl.DisplayNames(language(), { type: 'region' }));
   const oneLine = ({ name, address, country, tax_id }: Schemas['Party']): string =>
@@ -41,6 +43,17 @@
       {#if may('manage')}<p>
           <a href="/admin/seller" target="_blank">{t('invoices.missing.settings')}</a>
         </p>{/if}
+    {/if}
+  </div>
+{/if}
+{#if unprintable.length}
+  <div class="note warn" role="status" data-unprintable>
+    <p>{t('invoices.unprintable')}</p>
+    <ul>
+      {#each unprintable as detail (detail)}<li>{t(`invoices.missing.${detail}`)}</li>{/each}
+    </ul>
+    {#if may('manage') && unprintable.some((detail) => detail.startsWith('seller.'))}
+      <p><a href="/admin/seller" target="_blank">{t('invoices.missing.settings')}</a></p>
     {/if}
   </div>
 {/if}

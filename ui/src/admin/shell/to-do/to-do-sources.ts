@@ -7,6 +7,7 @@ import { houseZone, today } from '$admin/kit/time/days';
 import { isUnratedExtra, isUnratedScheme } from '$admin/catalogue/extras/missing-vat-rate';
 import { addMonths } from '$admin/finance/month-end/months';
 import { loadSending } from '$admin/messages/outbox/sending-status';
+import { isOnlyRefunded } from '$admin/selling/disputes/dashboard-refunds';
 import { dueAt } from '$admin/selling/orders/payment-due';
 import { readPaymentMethod } from '$admin/shared/payments/online-payment-status';
 import type { Right } from '$admin/shared/session/rights';
@@ -68,7 +69,8 @@ async function wallets(): Promise<Chore[]> {
 
 async function provider(): Promise<Chore[]> {
   const alerts = await given(client.GET('/api/v1/payment-alerts'));
-  return alerts.refusals || alerts.account_problem || alerts.refunds_awaiting_balance ? [{ kind: 'provider' }] : [];
+  if (alerts.refusals || alerts.account_problem || alerts.refunds_awaiting_balance) return [{ kind: 'provider' }];
+  return alerts.refused_methods?.length ? [{ kind: 'refused_methods' }] : [];
 }
 
 async function disputes(): Promise<Chore[]> {
@@ -77,7 +79,8 @@ async function disputes(): Promise<Chore[]> {
   const twice = page.items.filter(({ repaid_twice }) => repaid_twice?.amount);
   const others = page.items.filter((order) => !twice.includes(order));
   return [
-    ...counted('disputes', '#disputes', { ...page, items: others }),
+    ...counted('disputes', '#disputes', { ...page, items: others.filter((order) => !isOnlyRefunded(order)) }),
+    ...counted('dashboard_refunds', '#disputes', { ...page, items: others.filter(isOnlyRefunded) }),
     ...counted('repaid_twice', '#disputes', { ...page, items: twice }),
   ];
 }
