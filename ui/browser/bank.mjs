@@ -31,6 +31,12 @@ function statement(...credits) {
   return { name: 'statement.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) };
 }
 
+/** No amount in these statements has a sign, so the preview asks. */
+async function importAsReceived(page, label) {
+  await page.getByLabel('Yes, it’s all money received').check();
+  await button(page, label).click();
+}
+
 async function setUp(page, { password }) {
   await nav(page, 'Add your account');
   await page.getByLabel('IBAN').fill(OUR_IBAN.replace('3201', '3210'));
@@ -76,7 +82,7 @@ async function importAndDecide(page, { exact, over }) {
   await look(page, 'bank-preview');
   await nav(page, 'Today');
   await nav(page, 'Accounting', 'Bank');
-  await button(page, 'Import 4 credits').click();
+  await importAsReceived(page, 'Import 4 credits');
   await page.getByText('4 new credits imported').waitFor();
   await row('Friends <b>Club</b>').waitFor();
   await look(page, 'bank-imported');
@@ -125,7 +131,7 @@ async function mapAnswerAndUndo(page) {
   await look(page, 'bank-columns');
   await button(page, 'Save columns').click();
   await page.getByText('Read with the columns you saved').waitFor();
-  await button(page, 'Import 1 credit').click();
+  await importAsReceived(page, 'Import 1 credit');
   await row('Possible duplicate').waitFor();
   await nav(page, 'Today');
   await page.getByText('1 bank credit needs a decision').waitFor();
@@ -152,7 +158,7 @@ async function ignoreDonations(page) {
   const donations = Array.from({ length: 52 }, (_, n) => [`${100 + n}.00`, `Patron ${n}`, 'Annual appeal']);
   await nav(page, 'Needs a decision');
   await page.getByLabel('Choose files').setInputFiles(statement(...donations));
-  await button(page, 'Import 52 credits').click();
+  await importAsReceived(page, 'Import 52 credits');
   await page.getByText('The newest 50 credits').waitFor();
   await page.getByLabel('Payer, reference or amount').fill('appeal');
   await button(page, 'Select 52 without an order').click();
@@ -169,7 +175,7 @@ async function ignoreDonations(page) {
 async function decideAboutReversal(page, { id, transfer }) {
   const [dialog, row] = [page.getByRole('dialog'), (text) => page.locator('tr[data-credit]', { hasText: text })];
   await page.getByLabel('Choose files').setInputFiles(statement(['20.00', 'Ivo Juniper', transfer.reference], ['7.00', 'Aunt May', 'For Otis']));
-  await button(page, 'Import 2 credits').click();
+  await importAsReceived(page, 'Import 2 credits');
   await button(row('Aunt May'), /^Assign/).click();
   await dialog.getByLabel('Find the order').fill('yarrow');
   await dialog.getByRole('radio', { name: /Otis Yarrow/ }).check();
@@ -192,7 +198,10 @@ async function decideAboutReversal(page, { id, transfer }) {
   await dialog.getByLabel('Reason').fill('Reversed by the bank');
   await button(dialog, 'Undo assignment').click();
   await row('Taken back by the bank').waitFor({ state: 'detached' });
-  assert.equal(await row('Ivo Juniper').count(), 0);
+  assert.equal(await page.getByRole('rowheader', { name: /Ivo Juniper/ }).count(), 0);
+  // Another credit has the amount that Ivo owes again.
+  await row('L. Burdock').getByText(/It may be for .*Ivo Juniper/).waitFor();
+  assert.ok(await row('L. Burdock').locator('[type=checkbox]').isHidden());
   await page.goto(new URL(`/admin/order/${id}`, page.url()).href);
   await page.locator('[data-reversed]').getByText(/[-−]€20.00/).waitFor();
   await page.getByText('€20.00 is still to be paid.').waitFor();

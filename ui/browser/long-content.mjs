@@ -181,7 +181,7 @@ async function importStatement(house) {
     'DE89370400440532013000',
     'Theaterkarten Betriebsausflug Arturo Ui',
   ];
-  const response = await fetch(`${house.url}/api/v1/bank-statements`, {
+  const response = await fetch(`${house.url}/api/v1/bank-statements?outgoing=none`, {
     method: 'POST',
     headers: { authorization: `Bearer ${house.key}`, 'content-type': 'application/octet-stream' },
     body: `Booking date;Amount;Payer;IBAN;Reference\n${credit.join(';')}`,

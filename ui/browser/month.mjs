@@ -30,7 +30,7 @@ async function download(page) {
 }
 
 /** A ticket costs €107 with 7% VAT. One is for a performance in the month, and 30 on invoice are for a later one. */
-async function sell(house, month) {
+export async function sell(house, month) {
   const [, ...dates] = await eventWithDates(house, 'The Tempest', [`${month}-20T18:00:00Z`, '2099-06-01T18:00:00Z']);
   const seller = { name: 'Studio GmbH', address: 'Talgweg 1\n10115 Berlin\nGermany', tax_id: 'DE123456789' };
   const settings = await api(house, 'GET', '/api/v1/invoice-settings');
@@ -45,7 +45,11 @@ async function sell(house, month) {
       areas: [{ area: 'Standing', quantity }],
     });
     const payment = { method: 'box_office', tenders: [{ method }] };
-    return api(house, 'POST', '/api/v1/orders', { holds: [hold.id], payment, buyer: { name: 'Hazel School' } });
+    return api(house, 'POST', '/api/v1/orders', {
+      holds: [hold.id],
+      payment,
+      buyer: { name: 'Hazel School', email: 'office@example.org' },
+    });
   };
   const till = await api(house, 'POST', '/api/v1/tills', { desk: 'Foyer', currency: 'EUR', float: 0 });
   const [single, group] = [await order(dates[0], 1, 'cash'), await order(dates[1], 30, 'invoice')];
@@ -54,7 +58,7 @@ async function sell(house, month) {
   return { till, single, group, invoice };
 }
 
-async function addBankAccount(house) {
+export async function addBankAccount(house) {
   const account = await api(house, 'GET', '/api/v1/bank-account');
   await api(house, 'PUT', '/api/v1/bank-account', {
     ...account,
@@ -111,16 +115,29 @@ async function makeAndCorrectMistakes(page, url, { single, group }) {
   await correctFloat(page, '0', 'changes by −€200.00');
 }
 
-/** A statement with only a debit reaches the end of the month, and leaves the transfer of €300 unconfirmed. */
-async function followAdvice(page) {
+/** Two statements with only a debit reach the end of the month, but leave a gap and the transfer of €300 unconfirmed. */
+async function followAdvice(page, month) {
   const url = page.url();
   await page.getByText('No bank statement has been imported').waitFor();
   await nav(page, 'Import a statement');
-  const buffer = Buffer.from(`Booking date;Amount;Reference\n${venueDate()};-5.00;Charges`);
-  await page.getByLabel('Choose files').setInputFiles({ name: 'debit.csv', mimeType: 'text/csv', buffer });
+  const debitOn = (day) => {
+    const buffer = Buffer.from(`Booking date;Amount;Reference\n${day};-5.00;Charges`);
+    return page.getByLabel('Choose files').setInputFiles({ name: `${day}.csv`, mimeType: 'text/csv', buffer });
+  };
+  await debitOn(`${month}-01`);
+  await page.getByText(/^Covers/).click();
+  await page.getByLabel('Last day').fill(`${month}-10`);
+  await page.getByText(/^Covers .* to .*\b10\b/).waitFor();
   await button(page, 'Import').click();
   await page.locator('[data-imported]').waitFor();
+  await debitOn(venueDate());
+  await button(page, 'Import').click();
+  await page.locator('[data-imported]', { hasText: venueDate() }).waitFor();
   await page.goto(url);
+  await page
+    .locator('[data-check=statement_gaps]')
+    .getByText(/missing for \D*11\b/)
+    .waitFor();
   await page.locator('[data-check=statements][data-status=passed]').waitFor();
   await page.locator('[data-method=transfer]').getByText('Not checked').waitFor();
   await nav(page, 'Enter the numbers');
@@ -185,14 +202,18 @@ export const months = () => ({
 
       const { items } = await api(house, 'GET', '/api/v1/tills?state=open');
       await api(house, 'POST', `/api/v1/tills/${items[0].id}/close`, { counted: [] });
-      await followAdvice(page);
+      await followAdvice(page, month);
       await page.getByText('of which corrections: 5').waitFor();
       await button(page, 'Close month…').click();
       await page.getByRole('dialog').getByRole('link', { name: '€300.00' }).waitFor();
       await page.getByLabel('on no statement: 1. Close anyway.').check();
+      await page.getByLabel(/may be missing .* Close anyway/).check();
+      assert.ok(await button(page.getByRole('dialog'), 'Close month').isDisabled());
+      await page.getByLabel('Why is there no statement').fill('The account was not used');
       await look(page, 'month-closing');
       await button(page.getByRole('dialog'), 'Close month').click();
       await page.getByText(/^Closed on .* by Mara Lind/).waitFor();
+      await page.getByText('Reason: The account was not used').waitFor();
       const files = await download(page);
       checkDownload(files, month, sold.invoice);
 

@@ -347,6 +347,7 @@ export const scenes = {
       await page
         .getByLabel('Choose files')
         .setInputFiles({ name: 'statement.csv', mimeType: 'text/csv', buffer: Buffer.from(statement) });
+      await page.getByLabel('Yes, it’s all money received').check();
       await button(page, 'Import 2 credits').click();
       await page.locator('tr[data-credit]').first().waitFor();
       await page.reload();

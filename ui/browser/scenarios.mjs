@@ -63,6 +63,7 @@ const FILES = {
   'evening.mjs': 'evening',
   'books.mjs': 'books',
   'bank.mjs': 'bank',
+  'invoice-payments.mjs': 'invoicePayments',
   'month.mjs': 'months',
   'messages.mjs': 'messages',
   'audience.mjs': 'audiences',

@@ -48,15 +48,15 @@ async function payChargeback(page, amount) {
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 }
 
-/** A chargeback of €4 is still owed. The month end's net receipts are the report's money in less out, less that. */
+/** A chargeback of €4 is still owed. The month end's net receipts are the report's money in less out. */
 async function checkNetReceipts(page, house) {
   await page.goto(`${house.url}/admin/reports`);
   const flows = page.getByRole('region', { name: 'Money in and out' });
-  await flows.locator('dl > div').filter({ hasText: /^Chargebacks.*€4.00/ }).waitFor();
+  await flows.getByRole('rowheader', { name: 'Chargebacks' }).waitFor();
   const moved = Number((await flows.locator('tfoot td').last().innerText()).replace(/[^\d.]/g, ''));
   await good(page, 'report');
   await page.goto(`${house.url}/admin/month/${venueDate().slice(0, 7)}`);
-  await page.getByRole('region', { name: 'Net receipts' }).locator('tfoot').getByText(`€${(moved - 4).toFixed(2)}`, { exact: true }).last().waitFor();
+  await page.getByRole('region', { name: 'Net receipts' }).locator('tfoot').getByText(`€${moved.toFixed(2)}`, { exact: true }).last().waitFor();
 }
 
 /** A gift voucher of €50 is bought by card, €4 of it is spent, and the payment is charged back. */
@@ -87,6 +87,23 @@ async function cancelDisputedGift(page, { house, organization, showtime, stripe,
   await good(page, 'gift-cancelled');
 }
 
+/** A refund in Stripe's Dashboard waits under To do until the tickets are refunded here too. */
+async function followDashboardRefund(page, house, stripe, order) {
+  const { id, amount, created } = stripe.objects.get(order.payments[0].reference).payment_intent;
+  const refund = { id: 're_dashboard', mode: 'live', payment_intent: id, status: 'succeeded', amount, currency: 'eur', created, metadata: {} };
+  assert.equal(await stripe.send('refund.created', refund), 200);
+  await page.goto(`${house.url}/admin`);
+  await page.locator('[data-need=dashboard_refunds]').waitFor();
+  await page.locator(`[aria-labelledby=disputes] a[href$="${order.id}"]`).click();
+  await page.getByText('Refund the same tickets or items here').waitFor();
+  await good(page, 'dashboard-refund');
+  await page.getByRole('button', { name: 'Cancel order' }).click();
+  await page.getByText('isn’t refunded again').waitFor();
+  await good(page, 'dashboard-refund-dialog');
+  await page.getByRole('dialog').getByRole('button', { name: /^Cancel/ }).click();
+  await page.locator('[data-balance=none]').waitFor();
+}
+
 export const stripeAccounts = () => ({
   'stripe: an owner connects an account, tries it, goes live and sees a dispute': () => withNode(async (cluster, stripe) => {
     const { house, owner } = await newOperator(cluster, 'Neuhof');
@@ -103,6 +120,7 @@ export const stripeAccounts = () => ({
     };
     const switchTo = async (name, mode) => {
       await button(name).click();
+      if (mode === 'live') await page.getByText('1 test order will be voided').waitFor();
       await page.getByRole('dialog').getByRole('button', { name }).click();
       await confirmPassword(page, owner.password);
       await page.locator(`[data-stripe=${mode}]`).waitFor();
@@ -133,8 +151,7 @@ export const stripeAccounts = () => ({
     await page.getByText('the account can take payments').waitFor();
     await good(page, 'services');
     const real = await buy(house, showtime, false);
-    await api(house, 'POST', `/api/v1/orders/${tried.id}/refunds`, {});
-    await until('the test order is refunded in test mode', () => [...stripe.objects.values()].some(({ id, mode, metadata }) => id.startsWith('re') && mode === 'test' && metadata.order === tried.id));
+    await until('the test order is voided', async () => (await api(house, 'GET', `/api/v1/orders/${tried.id}`)).tickets.every(({ state }) => state !== 'valid'));
     await page.goto(`${house.url}/admin/order/${tried.id}`);
     await page.locator('[data-test-order]').waitFor();
 
@@ -196,6 +213,8 @@ export const stripeAccounts = () => ({
     await page.locator('[data-balance=owed]').getByText('€1.50').waitFor();
 
     await cancelDisputedGift(page, { house, organization: real.organization, showtime, stripe, dispute });
+
+    await followDashboardRefund(page, house, stripe, await buy(house, showtime, false));
 
     const unfunded = await buy(house, showtime, false);
     [stripe.isEmpty, stripe.refusing] = [true, 'No valid payment method types for this Checkout Session.'];

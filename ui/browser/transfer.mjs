@@ -27,7 +27,7 @@ export async function isSound(page, name) {
 /** Imports a statement with one credit, and has the page look again as it does when its window is returned to. */
 async function arrives(staff, page, amount, reference) {
   const body = `Buchungstag;Name;IBAN;Verwendungszweck;Betrag;Währung\n${new Date().toISOString().slice(0, 10)};Ada Lovelace;AT611904300234573201;${reference};${amount};EUR\n`;
-  const answer = await fetch(`${staff.url}/api/v1/bank-statements`, { method: 'POST', headers: { authorization: `Bearer ${staff.key}`, 'content-type': 'application/octet-stream' }, body });
+  const answer = await fetch(`${staff.url}/api/v1/bank-statements?outgoing=none`, { method: 'POST', headers: { authorization: `Bearer ${staff.key}`, 'content-type': 'application/octet-stream' }, body });
   assert.equal(answer.status, 200, await answer.text());
   await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 }

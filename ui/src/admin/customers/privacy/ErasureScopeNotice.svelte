@@ -27,7 +27,6 @@
   }
 </script>
 
-<KeptRecordsNotice {found} />
 {#if found.customer}<p>{t('privacy.record')}</p>{/if}
 {#if found.emails.length > 1}<p><strong>{t('privacy.addresses', { emails: list(found.emails) })}</strong></p>{/if}
 <p>{t('privacy.reservations')}</p>
@@ -62,3 +61,4 @@
 {#if found.credit?.length}<p>
     <Filled text={t('privacy.credit')} amount={list(found.credit.map((one) => money(one)))} />
   </p>{/if}
+<KeptRecordsNotice {found} />

@@ -1,7 +1,8 @@
 <!-- Everything that staff need while a customer is on the phone. -->
 <script lang="ts">
-  import { client, given } from '$lib/api/client';
+  import { client, given, type Schemas } from '$lib/api/client';
   import { rename } from '$lib/navigation/router.svelte';
+  import KeptRecordsNotice from '$admin/customers/privacy/KeptRecordsNotice.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import ReplaceLinkButton from '$admin/shared/customers/ReplaceLinkButton.svelte';
   import { readSchemes } from '$admin/shared/subscriptions/read-memberships';
@@ -41,7 +42,7 @@
   let mergedInto: string | undefined;
   let other: Customer | undefined = $state.raw();
   let asks: 'edit' | 'merge' | undefined = $state();
-  let isErased = $state(false);
+  let erasure: Schemas['Erasure'] | undefined = $state.raw();
   let bookings: Bookings | undefined = $state.raw();
 
   const page = Query.of(async () => {
@@ -69,9 +70,10 @@
   const saved = (_: Profile, outcome: Bookings) => changed().then(() => (bookings = outcome));
 </script>
 
-{#if isErased || page.problem?.status === 404}
+{#if erasure || page.problem?.status === 404}
   <Head title={t('cus.customer')} {back} />
-  <p class="note" role="status">{t(isErased ? 'cus.erased' : 'cus.unknown')}</p>
+  <p class="note" role="status">{t(erasure ? 'cus.erased' : 'cus.unknown')}</p>
+  {#if erasure}<KeptRecordsNotice found={erasure} />{/if}
 {:else if page.value}
   {@const { customer, etag, schemes, pairs, isLinking } = page.value}
   {@const { totals, memberships, tags, emails, phone, postal_address, notes } = customer}
@@ -142,7 +144,10 @@
       <HouseholdCard {customer} onchange={load} />
       <CustomerBalanceCard {customer} />
       <CustomerConsentCard {customer} onchange={load} />
-      {#if may('manage')}<PersonalDataCard {customer} onerased={() => (isErased = true)} />{/if}
+      {#if may('manage')}<PersonalDataCard
+          {customer}
+          onerased={(found: Schemas['Erasure']) => (erasure = found)}
+        />{/if}
     </div>
     <CustomerHistoryCard {customer} onchange={load} />
   </div>

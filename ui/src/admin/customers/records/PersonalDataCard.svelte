@@ -1,6 +1,6 @@
 <!-- Downloads or erases everything that is stored about a customer. -->
 <script lang="ts">
-  import { client, given } from '$lib/api/client';
+  import { client, given, type Schemas } from '$lib/api/client';
   import { downloadJson } from '$lib/components/download';
   import { Work } from '$lib/components/work.svelte';
   import CustomerEraseButton from '$admin/customers/privacy/CustomerEraseButton.svelte';
@@ -8,7 +8,7 @@
   import { pathOf, type Profile } from '$admin/shared/customers/customer';
   import { t } from 'texts:admin-customers';
 
-  let { customer, onerased }: { customer: Profile; onerased: () => void } = $props();
+  let { customer, onerased }: { customer: Profile; onerased: (found: Schemas['Erasure']) => void } = $props();
   const work = new Work();
 
   async function save(): Promise<void> {

@@ -13,7 +13,7 @@
 </script>
 
 <details data-period>
-  <summary><Filled text={t('bank.period')} from={calendarDay(from)} until={calendarDay(until)} /></summary>
+  <summary><span><Filled text={t('bank.period')} from={calendarDay(from)} until={calendarDay(until)} /></span></summary>
   <p class="dim">{t('bank.period.more')}</p>
   <div class="fields">
     {#each ['from', 'until'] as const as end (end)}

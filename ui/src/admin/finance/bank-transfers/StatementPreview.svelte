@@ -192,10 +192,9 @@
       </span>
     {:else if draft}
       <span class="dim">{t('bank.columns.first')}</span>
-    {:else if isInDoubt}
-      <span class="dim">{t('bank.ask.first')}</span>
-    {:else if preview?.columns?.saved}
-      <span class="dim">{t('bank.columns.saved')}</span>
+    {:else}
+      {#if isInDoubt}<span class="dim">{t('bank.ask.first')}</span>{/if}
+      {#if preview?.columns?.saved}<span class="dim">{t('bank.columns.saved')}</span>{/if}
     {/if}
   </p>
   {#if summary && preview?.lines.length}<StatementPreviewTable lines={preview.lines} total={summary.credits} />{/if}
