@@ -360,8 +360,10 @@ async fn a_continuing_subscription_is_invoiced_and_cancelled_with_the_orders_lin
     assert_eq!(house.right("ada").await["state"], "cancelled");
     let refund = get(node, &format!("orders/{}", id(&order))).await["refunds"][0].take();
     assert_eq!(refund["ended_saving"]["amount"], 4_650 - 3_000);
-    assert!(house.last_mail("Your cancellation").await.contains("we’ve kept €16.50"));
-    assert!(house.last_mail("You’ve cancelled Autumn").await.contains("We received your cancellation"));
+    let receipt = house.last_mail("received your cancellation").await;
+    for sentence in ["The contract has ended", "taken €13.50 off your invoice", "deducted €16.50"] {
+        assert!(receipt.contains(sentence) && !receipt.contains("Your refund is"), "{receipt}");
+    }
 }
 
 #[tokio::test]
@@ -487,7 +489,8 @@ async fn a_cancellation_that_waits_is_shown_and_keeps_the_day_on_which_it_came()
     call(node, "PATCH", &format!("terminations/{}", id(&notice)), &json!({"state": "carried_out"})).await.expect(200);
     let received = notice["received_at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap();
     let day = received.in_tz("Europe/Berlin").unwrap().strftime("%A, %-d %B %Y").to_string();
-    assert!(house.last_mail("You’ve cancelled").await.contains(&day), "{day}");
+    let receipt = house.last_mail("received your cancellation").await;
+    assert!(receipt.contains(&day) && receipt.contains("won’t be renewed"), "{day}: {receipt}");
 }
 
 #[tokio::test]

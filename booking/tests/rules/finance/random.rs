@@ -515,7 +515,7 @@ fn the_books_balance_and_no_report_ever_changes() {
             Evening::assert_takings_are_taxed(till);
         }
     }
-    assert!(done.len() == 29 && done.values().all(|times| *times >= 10), "too little was tried: {done:?}");
+    assert!(done.len() == 31 && done.values().all(|times| *times >= 10), "too little was tried: {done:?}");
 }
 
 /// In odd seeds the restored office sells too, before it learns what the old one has sold.

@@ -6289,9 +6289,29 @@ export interface paths {
         put?: never;
         /**
          * Withdraw from a contract or cancel it
-         * @description Needs no credentials. The notice is recorded and acknowledged by e-mail. If the caller has the order's token or has proved its address, it is carried out at once where that is possible. Otherwise the e-mail has a link for that, and the response does not reveal whether there is such an order. Whatever stays `open` is for staff.
+         * @description Needs no credentials. The notice is recorded and acknowledged by e-mail. If the caller has the order's token or a member's, or has proved their address, it is carried out at once where that is possible. Otherwise the e-mail has a link for that, and the response does not reveal whether there is such a contract. Whatever stays `open` is for staff.
          */
         post: operations["post_terminations"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/terminations/discard": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Discard unmatched notices
+         * @description Closes the open notices that match no contract. Each can be opened again.
+         */
+        post: operations["post_terminations_discard"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6307,7 +6327,7 @@ export interface paths {
         };
         /**
          * Get a withdrawal or cancellation
-         * @description For the buyer of its order, and staff with the scope `sell`.
+         * @description For the buyer of its order or its member, and staff with the scope `sell`.
          */
         get: operations["get_terminations_termination"];
         put?: never;
@@ -6317,7 +6337,7 @@ export interface paths {
         head?: never;
         /**
          * Deal with a withdrawal or cancellation
-         * @description The buyer of its order, or staff with the scope `sell`, carry out an open one with `carried_out`, which cannot be undone. Staff set `closed` when they have dealt with it in another way, and `open` to undo that. Any other change leaves it as it is.
+         * @description The contract's holder, or staff with the scope `sell`, carry out an open one with `carried_out`, which cannot be undone. Staff set `closed` when they have dealt with it in another way, and `open` to undo that. Any other change leaves it as it is.
          */
         patch: operations["patch_terminations_termination"];
         trace?: never;
@@ -9389,6 +9409,9 @@ export interface components {
             /** Format: int64 */
             index: number;
         };
+        DiscardedTerminations: {
+            discarded: number;
+        };
         /** @description Exactly one of `basis_points`, `amount` and `fixed_price`. */
         Discount: {
             amount?: components["schemas"]["Money"] | null;
@@ -11460,6 +11483,8 @@ export interface components {
         };
         /** @description Exactly one of these. */
         MembershipChange: {
+            /** @description True records that the member has cancelled: their last period runs to its end, and they are not asked to renew. False undoes that. */
+            cancelled?: boolean | null;
             /** @description Activates a gift for this customer, or moves the membership to them. */
             customer?: string | null;
             /** @description True ends it without a refund, and false undoes that. */
@@ -12089,6 +12114,11 @@ export interface components {
             email: string;
             /** @description For a cancellation: `term` for the end of the season or the period, `now`, which is the default, or a date. */
             ends?: string | null;
+            /**
+             * Format: int64
+             * @description The `effect.refund` that the sender has been shown, in minor units, or 0 if they have seen none. If the refund is another, the notice counts but stays `open`, so that they can see the sum and confirm it.
+             */
+            expected_refund?: number | null;
             kind: components["schemas"]["TerminationKind"];
             /** @description A BCP 47 language tag. */
             language?: string | null;
@@ -12430,6 +12460,8 @@ export interface components {
             marketing_consent?: string | null;
             memberships?: components["schemas"]["WantedMembership"][];
             payment: components["schemas"]["PaymentBody"];
+            /** @description Whether the season tickets take the place of the customer's open offer in their package, whose seats are then released. By default they do if they are at least as many. */
+            replaces_offer?: boolean | null;
             /** @description Also send text messages to the buyer's `phone`. If the number has no country code, the venue's country is assumed. */
             text_messages?: boolean;
             /** @description Like `utm_source`. */
@@ -13499,6 +13531,7 @@ export interface components {
             ticket?: number | null;
             title: string;
             type: string;
+            unprintable?: string[];
             unusual?: string[];
             /** @description The numbers and names in `detail`, for writing the reason in another language. */
             values?: {
@@ -13965,6 +13998,8 @@ export interface components {
             };
             follows?: components["schemas"]["FollowedPackage"] | null;
             home?: components["schemas"]["RenewalHome"] | null;
+            /** @description The number of rights that have `arrears`. */
+            in_arrears: number;
             /** @description The number of unanswered rights that no e-mail reaches, and that have not been told in another way. */
             letters: number;
             /** @description One character for each seat of the home plan: `u` undecided, `m` wants to move, `k` kept, `p` paused, `e` given up, `n` a new subscriber's, `.` nobody's. */
@@ -14234,9 +14269,11 @@ export interface components {
         RolloverOutcome: {
             /** @description False while the work goes on; the renewal has its `progress`. */
             done: boolean;
-            /** @description Up to 500 of those who are not simply kept: the impossible first, then the moved. Only for the scopes `read` and `sell`, because they have names. */
+            /** @description Up to 500 of those who are not simply kept: the impossible first, then the moved, and last those who only have arrears. Only for the scopes `read` and `sell`, because they have names. */
             exceptions: components["schemas"]["SeatRight"][];
             impossible: number;
+            /** @description They have not paid the invoice for the season before, and also count among the others. */
+            in_arrears: number;
             /** @description They have their own seats on every date. */
             kept: number;
             /** @description The parties of the season before that are not in it yet. Once they are, repeat the rollover. */
@@ -14419,6 +14456,7 @@ export interface components {
         SeatRight: {
             answer_by?: components["schemas"]["Time"] | null;
             answer_by_if_told?: components["schemas"]["Time"] | null;
+            arrears?: components["schemas"]["Money"] | null;
             /** @description Its holder has renewed, but a restore from a backup has lost the order, and staff have yet to restore it. */
             awaits_restore?: boolean;
             can: components["schemas"]["RightChoices"];
@@ -15212,6 +15250,8 @@ export interface components {
             ends?: string | null;
             id: string;
             kind: components["schemas"]["TerminationKind"];
+            /** @description Instead of `order`: a membership that was granted, given or imported. */
+            membership?: string | null;
             name: string;
             obstacle?: components["schemas"]["TerminationObstacle"] | null;
             /** @description The order that is meant beyond doubt. This and what follows are only for its buyer and for staff. */
@@ -15226,8 +15266,13 @@ export interface components {
             /** @description `closed` if staff have dealt with it in another way. */
             state: components["schemas"]["TerminationState"];
         };
-        /** @description Exactly one of these. */
+        /** @description Exactly one of `state`, `order` and `refund_set_off`. */
         TerminationChange: {
+            /**
+             * Format: int64
+             * @description With `carried_out`: the `effect.refund` that has been shown, in minor units. Another refund is refused with the reason `refund-changed`.
+             */
+            expected_refund?: number | null;
             /** @description Staff only: the order that an open one means. */
             order?: string | null;
             refund_set_off?: components["schemas"]["SetOffRefund"] | null;
@@ -15235,14 +15280,23 @@ export interface components {
         };
         /** @enum {string} */
         TerminationContract: "membership" | "subscription" | "gift_voucher";
+        TerminationDiscard: {
+            /** @description Only counts them. */
+            preview?: boolean;
+            /** @description The newest notice to discard. Later ones stay, because nobody has seen them yet. */
+            up_to: string;
+        };
         TerminationEffect: {
             /**
              * Format: date
              * @description Of a membership that runs to its end.
              */
             last_day?: string | null;
+            off_invoice?: components["schemas"]["Money"] | null;
             /** @description 0 for an unpaid order, and for a contract that runs to its end. It first reduces an unpaid invoice. */
             refund: components["schemas"]["Money"];
+            /** @description The name of a subscription's next season, if that has been ordered already. That order stands. */
+            renewed_as?: string | null;
             set_off?: components["schemas"]["Money"] | null;
             /** @description Whether another period takes the place of one that is withdrawn from. */
             stays_member: boolean;
@@ -27649,6 +27703,11 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /**
+                 * @description The token from the link in a member's or subscriber's e-mail, which lasts as long as they have that address.
+                 *     Signing in proves the same, but an address in `buyer` proves nothing
+                 */
+                "X-Member-Token"?: components["parameters"]["X-Member-Token"];
                 /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
@@ -27673,6 +27732,33 @@ export interface operations {
             201: components["responses"]["201-17"];
         };
     };
+    post_terminations_discard: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TerminationDiscard"];
+            };
+        };
+        responses: {
+            /** @description How many */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DiscardedTerminations"];
+                };
+            };
+        };
+    };
     get_terminations_termination: {
         parameters: {
             query?: {
@@ -27680,6 +27766,11 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
+                /**
+                 * @description The token from the link in a member's or subscriber's e-mail, which lasts as long as they have that address.
+                 *     Signing in proves the same, but an address in `buyer` proves nothing
+                 */
+                "X-Member-Token"?: components["parameters"]["X-Member-Token"];
                 /** @description The `ETag`s that you have */
                 "If-None-Match"?: components["parameters"]["If-None-Match"];
             };
@@ -27698,6 +27789,11 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /**
+                 * @description The token from the link in a member's or subscriber's e-mail, which lasts as long as they have that address.
+                 *     Signing in proves the same, but an address in `buyer` proves nothing
+                 */
+                "X-Member-Token"?: components["parameters"]["X-Member-Token"];
                 /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */

@@ -98,6 +98,7 @@ impl SeatRight {
     fn offer_now(&self, state: &State, now_ms: u64) -> Option<Offer> {
         use RightState::{Draft, Impossible, Kept, Moving, Open, Ordered, Paused, Placing};
         if matches!(self.state, Placing | Draft | Open | Moving(_) | Paused | Impossible(_))
+            && self.is_paid_elsewhere.is_none()
             && let Some(party) = self.replaced_by(state, SeasonTicketState::Active)
         {
             return Some(Offer::Bought(party));
@@ -126,6 +127,15 @@ impl SeatRight {
     }
 }
 
+/// Notes that what a right's customer has bought so far does not take its place.
+pub(super) fn mark_additions(state: &mut State, cx: &mut Context, right: &SeatRight) {
+    let bought = right.other_purchases(state).filter(|one| one.state == SeasonTicketState::Active);
+    let additions = bought.filter(|_| state.follows(rules_version::FOLLOWING_RIGHTS));
+    for id in additions.map(|one| one.seat.id).collect_vec() {
+        season_tickets::set_replaces_offer(state, cx, id, false);
+    }
+}
+
 fn end(state: &mut State, cx: &mut Context, mut right: SeatRight) {
     let has_ended_right = state.choices(&right, true, cx.now_ms).end;
     *right.basis = Some(Basis { season_tickets: Vec::new(), has_ended_right });
@@ -145,10 +155,7 @@ fn change_seats(state: &mut State, cx: &mut Context, mut right: SeatRight, seats
         return right.store_quietly(state, cx);
     }
     // Seats that were bought beside the larger party do not take the place of the smaller one.
-    let additions = right.other_purchases(state).filter(|one| one.state == SeasonTicketState::Active);
-    for id in additions.map(|one| one.seat.id).collect_vec() {
-        season_tickets::set_replaces_offer(state, cx, id, false);
-    }
+    mark_additions(state, cx, &right);
     let is_given_up = |label: &str| ended.iter().any(|one| *one.seat.label == *label);
     right.former = right.former.iter().filter(|label| !has_ended && !is_given_up(label)).cloned().collect();
     right.seats = seats.into();

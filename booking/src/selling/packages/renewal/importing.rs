@@ -114,6 +114,8 @@ fn import_row(
     let record = row.details.emails.first().and_then(|email| Some(state.record_of_address(customer, email)?.id));
     (right.customer, right.since_ms) = (right.customer.or(record).or(Some(customer)), right.since_ms.min(since_ms));
     (right.seats, right.language) = (seated.seats.clone(), right.language.or_else(|| row.language.clone()));
+    // The file names other seats than those that they have here already.
+    super::following::mark_additions(state, cx, &right);
     rollover::secure(state, cx, right, Some(seated));
     Ok(outcome.created(customer))
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Basis, FIRST, Rank, RenewalTerms, ToldState, Wish, answers, keeping, seating, waitlist};
+use super::{Basis, FIRST, Rank, RenewalTerms, ToldState, Wish, answers, keeping, recovering, seating, waitlist};
 use crate::catalogue::blocks;
 use crate::command::change::Change;
 use crate::command::rejection::{Rejection, Resource};
@@ -433,7 +433,14 @@ pub(crate) fn follow_party(state: &mut State, cx: &mut Context, id: SeasonTicket
     let (kept, cancelled) = (RightState::Kept(record.order), RightState::Cancelled(record.order));
     let (from, to) = if has_ended { (kept, cancelled) } else { (cancelled, kept) };
     if let Some(right) = record.seat.right.and_then(|id| state.seat_right(id)).filter(|right| right.state == from) {
-        SeatRight::clone(right).enter(state, cx, to);
+        let mut right = SeatRight::clone(right);
+        let (id, is_back) = (right.id, !has_ended && state.follows(rules_version::FOLLOWING_RIGHTS));
+        // Ending it has released the seats for the dates that it was renewed without.
+        if let Some(order) = state.order_in_memory(record.order).filter(|_| is_back) {
+            *right.missing_dates = recovering::dates_without(state, &right, order);
+        }
+        right.enter(state, cx, to);
+        recovering::block_missing_dates(state, cx, is_back.then_some(id).as_slice());
     }
     if state.follows(rules_version::FOLLOWING_RIGHTS) {
         waitlist::wake(state, cx, record.seat.package);
