@@ -252,3 +252,5 @@ pub const DASHBOARD_REFUNDS: u32 = 13;
 pub const FOLLOWING_RIGHTS: u32 = 13;
 /// A notice can be about any subscription or membership, has one e-mail, and cannot be blocked by strangers.
 pub const WHOLE_NOTICES: u32 = 13;
+/// Guests are added from a list, an admission can be undone, and a reissued ticket has a new number.
+pub const ATTENDEES: u32 = 13;

@@ -43,6 +43,7 @@ mod queue;
 mod rows;
 mod search;
 mod suggest;
+pub mod surnames;
 mod text_index;
 
 pub use availability::{ReadState, StateCallback};

@@ -165,3 +165,15 @@ pub(crate) fn parse_buyer(body: &BuyerJson) -> Result<Buyer, Problem> {
         is_by_name: Added((body.if_name_differs == Some(IfNameDiffers::OtherPerson)).then_some(())),
     })
 }
+
+/// Sorts in the alphabet of the country of the organization's first venue.
+pub(crate) fn sort_by_surname<T>(
+    state: &booking::State,
+    organization: booking::ids::OrganizationId,
+    people: &mut [T],
+    name: impl Fn(&T) -> &str,
+) {
+    let venue = state.venues().find(|venue| venue.organization == organization);
+    let language = venue.and_then(|venue| search::surnames::language_of(&venue.details.country));
+    search::surnames::sort(people, language.as_deref().unwrap_or("en"), name);
+}

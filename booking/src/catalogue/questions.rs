@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::catalogue::prices::Per;
 use crate::command::rejection::{AnswerFault, Rejection, Violation};
 use crate::command::text;
-use crate::limits;
+use crate::{Added, limits};
 
 /// The kind of answer that a question takes. Append-only.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -35,12 +35,20 @@ pub struct Question {
     pub required: bool,
     /// Whether the question is asked once per ticket or once per order.
     pub per: Per,
+    /// Present if the answer is the name on the ticket.
+    pub name: Added<NameRule, 13>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct NameRule {
+    /// Until when the buyer can change it. Negative after the start.
+    pub until_minutes_before_start: i32,
 }
 
 impl Question {
     /// Why `answer` is invalid; `None` if it is valid. Missing answers are checked elsewhere.
     pub(crate) fn answer_fault(&self, answer: &str) -> Option<AnswerFault> {
-        let max_chars = limits::ANSWER_CHARS_MAX;
+        let max_chars = if self.name.is_some() { limits::NAME_CHARS_MAX } else { limits::ANSWER_CHARS_MAX };
         match &self.kind {
             AnswerKind::Text if answer.chars().count() <= max_chars => None,
             AnswerKind::Text => Some(AnswerFault::TooLong { max: max_chars }),
@@ -55,6 +63,8 @@ impl Question {
 /// Checks that ids and choices are unique and that all limits are respected.
 pub(crate) fn check(questions: &[Arc<Question>]) -> Result<(), Rejection> {
     text::count("questions", questions.len(), 0, limits::QUESTIONS_MAX)?;
+    let names = questions.iter().filter(|question| question.name.is_some());
+    text::count("questions of the kind name", names.count(), 0, 1)?;
     for (index, question) in questions.iter().enumerate() {
         let id = &question.id;
         text::name("questions.id", id)?;

@@ -87,9 +87,9 @@ pub use payloads::messages::{
 };
 pub use payloads::months::{CloseMonth, SetAccounting};
 pub use payloads::orders::{
-    CancelOrder, GivenAnswer, Pay, PayRest, PaymentEvent, PlaceOrder, RefundEvent, RefundOrder, RefundShowtime,
-    ReportPayment, ReportRefund, ReportTaskError, Reseat, ResolveTask, RetryTask, ScanTicket, TransferHeldTicket,
-    TransferTicket, UndoTransfer, UpdateOrder,
+    AddGuests, CancelOrder, GivenAnswer, Guest, Pay, PayRest, PaymentEvent, PlaceOrder, RefundEvent, RefundOrder,
+    RefundShowtime, ReportPayment, ReportRefund, ReportTaskError, Reseat, ResolveTask, RetryTask, ScanTicket,
+    TransferHeldTicket, TransferTicket, UndoAdmission, UndoTransfer, UpdateOrder,
 };
 pub use payloads::organizations::{
     CreateApiKey, CreateOrganization, RevokeApiKey, RotateTicketKey, SetSites, UpdateOrganization,

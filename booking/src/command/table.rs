@@ -51,7 +51,7 @@ use crate::operations::backups::lost_changes::Loss::{self, Harmless, Listed, Off
 use crate::operations::backups::lost_changes::{self, LossTopic as T};
 use crate::operations::{backups, certificates};
 use crate::rules_version::{
-    ARCHIVE, ARCHIVE_GAPS, AUDITED_EXPORTS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES,
+    ARCHIVE, ARCHIVE_GAPS, ATTENDEES, AUDITED_EXPORTS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES,
     CHANGE_FEED, CORRECTIONS, CUSTOMERS, DATE_MISMATCH, EXCHANGES, FIRST_RULES_VERSION as FIRST, FRONT_OF_HOUSE,
     HOLD_CHANGES, HOLDER_TRANSFERS, LETTERS, LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES,
     NAMED_CREDIT, NAMED_LOSSES, ONE_LINK, ORDER_LINES, PACKAGES, PERIODS, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES,
@@ -1546,6 +1546,19 @@ commands! {
         rule: holds::replacing::replace(state, cx, actor, c)?,
         since: REPLACED_ORDERS, priority: InProgress, weight: 16,
         audit: drafts::hold_overridden(&c.hold),
+        lost: Sale,
+    }
+    222 UndoAdmission(UndoAdmission) -> () {
+        rule: door::undo_admission(state, cx, c)?,
+        since: ATTENDEES, priority: InProgress, weight: 1,
+        audit: entry(c.organization, A::AdmissionUndone, c.ticket),
+        lost: Listed(T::Scans),
+    }
+    223 AddGuests(Box<AddGuests>) -> () {
+        rule: door::guests::add(state, cx, actor, c)?,
+        since: ATTENDEES, priority: New, weight: ALONE,
+        audit: entry(c.organization, A::GuestsAdded, c.showtime).named(state.showtime_title(c.showtime))
+            .with_count(c.guests.len()),
         lost: Sale,
     }
 }

@@ -392,7 +392,8 @@ impl State {
             let times: Vec<_> = dates.map(|date| (date.details.starts_at_ms, date.is_called_off())).collect();
             if self.follows(rules_version::SEASON_PASSES) { name ^ digest::hash(times) } else { name }
         });
+        let name = order.given_name(ticket).map_or(0, |_| digest::hash(order.name_on(ticket)));
         // An exchange may change nothing but the code.
-        Some((hash ^ package ^ translations.map_or(0, digest::hash) ^ ticket.id.0 ^ id.serial.ticket.0) as u64)
+        Some((hash ^ package ^ name ^ translations.map_or(0, digest::hash) ^ ticket.id.0 ^ id.serial.ticket.0) as u64)
     }
 }

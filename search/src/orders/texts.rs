@@ -32,14 +32,16 @@ impl Texts {
         self.numbers.len()
     }
 
-    /// Returns the number of the order's text: its buyer's name and address, its old number and its note.
+    /// Returns the number of the order's text: its buyer's name and address, its old number, its note, and the other
+    /// people on its tickets.
     pub(super) fn intern(&mut self, order: &Order) -> u32 {
         let fields = [&*order.buyer.name, &order.buyer.email, old_number(order).unwrap_or_default(), &order.note];
-        let hash = self.numbers.hasher().hash_one((order.organization, order.state, fields));
+        let others: Vec<&str> = order.other_people().collect();
+        let hash = self.numbers.hasher().hash_one((order.organization, order.state, fields, &others));
         let number = self.len() as u32;
         *self.numbers.entry(hash.to_le_bytes()).or_insert_with(|| {
             let own = self.by_organization.entry(order.organization).or_default();
-            let text = fields.map(folded_spellings).concat().join("\n");
+            let text = fields.into_iter().chain(others).flat_map(folded_spellings).collect::<Vec<_>>().join("\n");
             own.folded.extend_from_slice(text.as_bytes());
             own.entries.push((text.len() as u32, number));
             self.states.push(order.state);

@@ -50,6 +50,7 @@ fn base_fixture() -> &'static Fixture {
                 lines: Added(None),
                 campaign: Added(None),
                 replaces_offer: Added(None),
+                let_in: Added(None),
             };
             fixture.must(Command::PlaceOrder(Box::new(order)));
         }

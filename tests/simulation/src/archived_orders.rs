@@ -81,6 +81,7 @@ fn sell(id: OrderId, hold: HoldId) -> Command {
         lines: Added(None),
         campaign: Added(None),
         replaces_offer: Added(None),
+        let_in: Added(None),
     }
     .into_command()
 }

@@ -288,6 +288,7 @@ impl Client {
             lines: Added(None),
             campaign: Added(None),
             replaces_offer: Added(None),
+            let_in: Added(None),
         }))
     }
 

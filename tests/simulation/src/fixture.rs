@@ -222,5 +222,6 @@ pub(crate) fn plain_order(id: OrderId, holds: Vec<HoldId>, buyer: Buyer, pay: Pa
         lines: Added(None),
         campaign: Added(None),
         replaces_offer: Added(None),
+        let_in: Added(None),
     }
 }

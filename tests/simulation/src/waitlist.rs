@@ -146,6 +146,7 @@ impl WaitlistClient {
             lines: booking::Added(None),
             campaign: booking::Added(None),
             replaces_offer: booking::Added(None),
+            let_in: booking::Added(None),
         };
         self.submit(Command::PlaceOrder(Box::new(order))).await?.outcome.ok()?;
         self.workload.machines.trace.count("offers taken");

@@ -133,7 +133,9 @@ impl OrderContext<'_> {
             .then(|| fill(self.texts.ticket.position, &[("nth", &nth.to_string()), ("n", &count.to_string())]));
         let kind: Vec<String> = kind.into_iter().chain(position).filter(|part| !part.is_empty()).collect();
         let entrance = view.entrance(ticket.place).map(|entrance| format!("{}: {entrance}", labels.entrance));
-        let lines = showtime.into_iter().chain([kind.join(" · ")]).chain(entrance).filter(|line| !line.is_empty());
+        let name = self.order.given_name(ticket).map(|_| self.order.name_on(ticket).to_owned());
+        let lines = name.into_iter().chain(showtime).chain([kind.join(" · ")]).chain(entrance);
+        let lines = lines.filter(|line| !line.is_empty());
         Stub { place: self.formatter.format_place(view, ticket.place), lines: lines.collect(), number }
     }
 

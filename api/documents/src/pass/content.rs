@@ -1,4 +1,5 @@
-//! The content of an Apple Wallet or Google Wallet pass, in the buyer's language. A pass shows no person's name.
+//! The content of an Apple Wallet or Google Wallet pass, in the buyer's language. It shows a person's name only if
+//! the event asks for one.
 //!
 //! Invariant: everything here that can change must be covered by the content hash in `booking::selling::wallets`, or
 //! passes would not be updated when it changes.
@@ -65,6 +66,7 @@ pub struct PassAdmission {
     pub place: TicketPlace,
     /// The name of the ticket's type, with the place's note on access.
     pub kind: String,
+    pub name: Option<String>,
 }
 
 impl PassContent {
@@ -86,7 +88,8 @@ impl PassContent {
             let note = formatter.seat_note(&showtime_view, ticket.place);
             let kind = note.map_or_else(|| name.to_owned(), |note| format!("{name} ({note})"));
             let code = code_of(order, card.map_or(Printable::Ticket(ticket.id), |card| Printable::card(card)))?;
-            Some(PassAdmission { code, place: ticket.place, kind })
+            let name = order.given_name(ticket).map(|_| order.name_on(ticket).to_owned());
+            Some(PassAdmission { code, place: ticket.place, kind, name })
         } else {
             None
         };

@@ -48,6 +48,7 @@ fn fields(content: &PassContent) -> Value {
                 .entrance(admission.place)
                 .map(|entrance| field("entrance", formatter.texts.entrance, &entrance)),
         );
+        auxiliary.extend(admission.name.iter().map(|name| field("name", formatter.texts.holder, name)));
         back.push(field("kind", formatter.texts.ticket, &admission.kind));
     } else {
         auxiliary.push(notifying_field("place", formatter.texts.wallet.notice, formatter.texts.wallet.void));

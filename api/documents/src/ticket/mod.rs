@@ -120,12 +120,11 @@ impl PrintedTicket {
         } else {
             money(line.unit_total())
         };
-        let holder = ticket.holder.as_ref().map_or(&*order.buyer.name, |holder| &*holder.name);
         let fields = [
             (texts.ticket, kind.to_owned()),
             (texts.price, price),
             (texts.entrance, showtime_view.entrance(ticket.place).unwrap_or_default()),
-            (texts.holder, holder.to_owned()),
+            (texts.holder, order.name_on(ticket).to_owned()),
             (texts.booking_reference, order.booking_reference().to_string()),
             (texts.ticket_number, order.ticket_number(ticket.id).to_string()),
         ];

@@ -270,6 +270,7 @@ impl ExampleBuilder<'_> {
             lines: Added(None),
             campaign: Added(None),
             replaces_offer: Added(None),
+            let_in: Added(None),
         };
         ExampleSale { hold, order }
     }

@@ -27,7 +27,7 @@ pub(crate) struct RecordedScanJson<'a> {
     showtime: ShowtimeId,
     gate: &'a str,
     way: DirectionJson,
-    /// The result that the scanning device was given, such as `admitted`.
+    /// The result that the scanning device was given, such as `admitted`, or `undone` if staff have taken it back.
     verdict: &'static str,
     ok: bool,
     /// ID of the API key, user or OAuth client that scanned the ticket.

@@ -46,9 +46,12 @@ struct DoorTicketJson {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     attributes: Vec<&'static str>,
     ticket_type_name: String,
-    /// With `names`: the ticket's holder, or else its buyer.
+    /// With `names`: the ticket's holder, or else the person who was named, or else its buyer.
     #[serde(skip_serializing_if = "Option::is_none")]
     name: Option<Box<str>>,
+    /// With `names`: the buyer, if they have named somebody else.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    buyer: Option<Box<str>>,
     /// With `names`: whether the ticket was passed on to that person.
     #[serde(skip_serializing_if = "Option::is_none")]
     transferred: Option<bool>,
@@ -151,10 +154,11 @@ fn page(state: &State, door: ShowtimeId, query: &DoorListQuery, after: Option<Or
                 showtime_view = ShowtimeView::for_places(state, part.showtime, &part.places);
             }
             let priced = showtime_view.as_ref().zip(ticket.line(order));
-            let name = ticket.holder.as_ref().map_or(&order.buyer.name, |holder| &holder.name);
+            let name = order.name_on(ticket);
+            let is_for_other = has_names && ticket.holder.is_none() && name != &*order.buyer.name;
             tickets.push(DoorTicketJson {
                 ticket: ticket.id,
-                number: reference.ticket_number(ticket.id),
+                number: order.number_with(reference, ticket),
                 label: showtime_view
                     .as_ref()
                     .map_or_else(String::new, |showtime_view| showtime_view.label(ticket.place)),
@@ -162,7 +166,8 @@ fn page(state: &State, door: ShowtimeId, query: &DoorListQuery, after: Option<Or
                 ticket_type_name: priced
                     .map_or("", |(view, l)| view.ticket_type_name(l.tier, l.ticket_type))
                     .to_owned(),
-                name: (has_names && !name.is_empty()).then(|| name.clone()),
+                name: (has_names && !name.is_empty()).then(|| name.into()),
+                buyer: (is_for_other && !order.buyer.name.is_empty()).then(|| order.buyer.name.clone()),
                 memberships: if has_names { door_badges(state, order, ticket) } else { Vec::new() },
                 transferred: (has_names && ticket.holder.is_some()).then_some(true),
                 showtime: query.slots.map(|_| part.showtime),

@@ -3,10 +3,11 @@
 //!
 //! `attendance` counts admissions, `history` lists a ticket's scans, and `list` and `uploads` support offline scanning.
 //! `slots` lets one door serve a day of timed entry, `cards` reads season tickets, and `guests` is the guest list.
+//! `attendees` lists everybody who has a ticket.
 
 use axum::extract::State as AxumState;
 use booking::Added;
-use booking::command::{ScanTicket, TransferHeldTicket, TransferTicket, UndoTransfer};
+use booking::command::{ScanTicket, TransferHeldTicket, TransferTicket, UndoAdmission, UndoTransfer};
 use booking::ids::{OrganizationId, ShowtimeId, TicketId};
 use booking::selling::door::{Direction, Holder, Scanned, Verdict};
 use booking::selling::orders::{Order, Payment, TicketNumber};
@@ -29,6 +30,7 @@ use crate::selling::orders::view::{OrderJson, OrderViewer, view as order_view};
 use crate::selling::tickets::{self, ScannedCode, TicketJson, code};
 
 pub(crate) mod attendance;
+pub(crate) mod attendees;
 mod cards;
 pub(crate) mod guests;
 pub(crate) mod history;
@@ -71,8 +73,8 @@ pub(crate) struct ScanBody {
     /// The ticket's number or ID, if it was typed in.
     #[schema(value_type = Option<String>)]
     ticket: Option<TypedTicket>,
-    /// How many times the ticket was transferred or reissued; only with `ticket`. By default 0, but a number finds a
-    /// reissued ticket unless that was transferred.
+    /// How many times the ticket was transferred or reissued; only with `ticket`. By default 0, but its present
+    /// number finds a reissued ticket unless that was transferred.
     #[schema(nullable = false)]
     generation: Option<u16>,
     slots: Option<slots::Slots>,
@@ -118,6 +120,9 @@ struct ScannedJson<'a> {
     /// `ticket`, that this evening was passed on.
     #[serde(skip_serializing_if = "Option::is_none")]
     card: Option<bool>,
+    /// Whom the ticket is for: its holder, or else the person who was named, or else its buyer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    name: Option<&'a str>,
     /// The buyer's name, if the ticket was sold in another ticket system. Door staff can compare it with the old
     /// ticket.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -192,6 +197,7 @@ fn describe_verdict(verdict: &Verdict) -> (&'static str, bool, Option<(u64, &str
         Verdict::Void => ("void", false, None),
         Verdict::Replaced => ("replaced", false, None),
         Verdict::Unknown => ("unknown", false, None),
+        Verdict::Undone => ("undone", false, None),
         Verdict::LetInSince { at_ms, gate } => ("let_in_since", false, Some((*at_ms, gate))),
     }
 }
@@ -228,15 +234,18 @@ pub(super) async fn scan_command(
         },
         (None, Some(TypedTicket::Id(ticket))) => (ticket, body.generation.unwrap_or(0)),
         (None, Some(TypedTicket::Number(number))) => {
-            // A reprint has the number of the ticket that it replaces, so this node must know of the reprint.
+            // The ticket may just have been reissued through another node.
             app.cluster.linearizable().await?;
             let state = app.cluster.state();
-            let id = state.ticket_by_number(organization, number);
-            let Some(ticket) = id.and_then(|id| state.order_of_ticket(id)?.ticket(id)) else {
+            let order =
+                state.ticket_by_number(organization, number).and_then(|id| Some((state.order_of_ticket(id)?, id)));
+            let Some((order, ticket)) = order.and_then(|(order, id)| Some((order, order.ticket(id)?))) else {
                 return Ok(Err(NoTicket("unknown")));
             };
             // The previous holder of a transferred ticket still knows its number.
-            (ticket.id, body.generation.unwrap_or(if ticket.holder.is_none() { ticket.generation } else { 0 }))
+            let generation = body.generation.unwrap_or(if ticket.holder.is_none() { ticket.generation } else { 0 });
+            // A ticket with a new number is never in generation 0, so its old number gets the verdict `replaced`.
+            (ticket.id, if order.ticket_number(ticket.id) == number { generation } else { 0 })
         }
         (Some(_), Some(_)) | (None, None) => {
             return Err(Problem::malformed("body", "/code", "expected either a code or a ticket id"));
@@ -272,6 +281,7 @@ fn with_ticket(app: &App, id: Option<TicketId>, verdict: ScannedJson<'_>) -> Res
     json.ticket_type_name = priced.map(|(view, line)| view.ticket_type_name(line.tier, line.ticket_type));
     let is_replaced = order.refunds.iter().any(|refund| refund.is_replacement() && refund.tickets.contains(&ticket.id));
     json.subscriber = is_replaced.then_some(true);
+    json.name = Some(order.name_on(ticket)).filter(|name| !name.is_empty());
     json.buyer = is_imported(order).then_some(&*order.buyer.name);
     json.memberships = crate::selling::memberships::view::door_badges(&app.cluster.state(), order, ticket);
     ApiResponse::ok(&json)
@@ -321,6 +331,19 @@ pub(crate) async fn scan(
     // The verdict is in the reply, and the door must get it even from a node that cannot catch up.
     app.catch_up(result.index).await.ok();
     scan_response(&app, scanned, card, &result)
+}
+
+#[utoipa::path(delete, path = "/api/v1/tickets/{ticket}/admission", tag = "At the door", summary = "Undo an admission",
+    description = "Takes the ticket's last entry back, with the exit that may have followed it. Its scans then have the \
+        verdict `undone`, and count nowhere.", responses((status = 204, description = "Undone")))]
+pub(crate) async fn undo_admission(
+    AxumState(app): AxumState<App>,
+    Id(ticket): Id<TicketId>,
+    request: WriteRequest,
+) -> Result<ApiResponse, Problem> {
+    let organization = request.caller.authorized()?.organization;
+    request.no_body()?;
+    Ok(app.commit(&request, organization, UndoAdmission { organization, ticket }).await?.no_content())
 }
 
 /// The caller's organization. Fails with 404 unless the showtime belongs to it.

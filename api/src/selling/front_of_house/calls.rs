@@ -22,6 +22,7 @@ use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
+use crate::json::people;
 use crate::json::time::Time;
 use crate::selling::door::authorize_door;
 
@@ -180,7 +181,7 @@ struct ListJson {
     counts: CountsJson,
     /// What has become of the tickets that were valid then.
     outcomes: Vec<OutcomeCountJson>,
-    /// Everybody who had places then, by name.
+    /// Everybody who had places then, by surname.
     items: Vec<CallJson>,
 }
 
@@ -188,7 +189,7 @@ fn call_list(state: &State, id: ShowtimeId, sends_email: bool) -> Option<ListJso
     let showtime = state.showtime(id)?;
     let callees = state.call_list(showtime);
     let mut items: Vec<_> = callees.iter().map(|callee| CallJson::new(state, callee, sends_email)).collect();
-    items.sort_by_cached_key(|call| search::names::key(&call.name));
+    people::sort_by_surname(state, showtime.organization, &mut items, |call| &call.name);
     let count = |status| items.iter().filter(|call| call.status == status).count();
     Some(ListJson {
         changed_at: showtime.schedule_changed_at_ms().max(state.places_changed_at_ms(id)).map(Time),

@@ -20,12 +20,13 @@ use crate::catalogue::blocks::{BlockJson, block_json};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
+use crate::json::people;
 use crate::selling::availability::CountsJson;
 use crate::selling::door::authorize_door;
 use crate::selling::extras::collecting::{self, interval_list};
 use party::{Parties, PartyJson};
 
-/// A party may be in several lists. `access` is in the order of the seating plan, and the others are by name.
+/// A party may be in several lists. `access` is in the order of the seating plan, and the others are by surname.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = FrontOfHouse)]
 struct SheetJson {
@@ -55,7 +56,7 @@ fn sheet(state: &State, id: ShowtimeId, shows_details: bool) -> Option<SheetJson
     let ordered = state.orders_of_showtime(id).filter_map(|order| parties.of_order(order));
     let reserved = state.reservations_at(id, HoldId(0)).filter_map(|reservation| parties.of_reservation(reservation));
     let mut all: Vec<PartyJson> = ordered.chain(reserved).filter(PartyJson::is_listed).collect();
-    all.sort_by_cached_key(|party| search::names::key(&party.name));
+    people::sort_by_surname(state, view.showtime.organization, &mut all, |party| &party.name);
     let those =
         |is_listed: fn(&PartyJson) -> bool| all.iter().filter(|one| is_listed(one)).cloned().collect::<Vec<_>>();
     let mut access = those(PartyJson::needs_access);

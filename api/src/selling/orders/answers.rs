@@ -1,17 +1,19 @@
 //! Buyers' answers to an event's questions: in request bodies, in the order's JSON, and as text for exports.
 
-use booking::Rejection;
 use booking::catalogue::prices::Per;
 use booking::command::GivenAnswer;
 use booking::ids::EventId;
-use booking::selling::orders::{Order, OrderQuestion};
+use booking::selling::orders::{Order, OrderQuestion, Ticket};
+use booking::{Rejection, State};
 use documents::showtime_view::ShowtimeView;
+use itertools::Itertools as _;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::catalogue::events::questions::QuestionJson;
 use crate::http::problem::Problem;
 use crate::http::write_request::WriteRequest;
+use crate::json::time::Time;
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -73,9 +75,14 @@ pub(crate) struct AnsweredQuestionJson<'a> {
     question: QuestionJson,
     /// The answers that were given; a ticket without an answer has no item.
     answers: Vec<AnswerJson<'a>>,
+    /// Only for a name: until when the buyer can change it, for each ticket in the order. Null for those of other events.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    closes_at: Vec<Option<Time>>,
 }
 
-pub(crate) fn view(entry: &OrderQuestion) -> AnsweredQuestionJson<'_> {
+pub(crate) fn view<'a>(state: &State, order: &Order, entry: &'a OrderQuestion) -> AnsweredQuestionJson<'a> {
+    let places = order.parts.iter().filter(|_| entry.question.name.is_some()).map(|part| part.places.count() as u16);
+    let closes_at = |nth| state.answer_closes_ms(order, entry.event, &entry.question, nth).map(Time);
     let is_per_ticket = entry.question.per == Per::Ticket;
     let answers =
         entry.answers.iter().map(|(number, answer)| AnswerJson { ticket: is_per_ticket.then_some(*number), answer });
@@ -83,6 +90,7 @@ pub(crate) fn view(entry: &OrderQuestion) -> AnsweredQuestionJson<'_> {
         event: entry.event,
         question: QuestionJson::new(&entry.question),
         answers: answers.collect(),
+        closes_at: (0..places.sum()).map(closes_at).collect(),
     }
 }
 
@@ -101,6 +109,14 @@ pub(super) fn labels(order: &Order, showtimes: &[ShowtimeView]) -> Vec<String> {
         }
     }
     labels
+}
+
+/// The answers that concern one ticket as text, one per line.
+pub(super) fn text_for(state: &State, order: &Order, ticket: &Ticket) -> String {
+    let nth = order.tickets.iter().position(|one| one.id == ticket.id).unwrap_or_default();
+    let event = order.part_of(ticket).and_then(|part| state.showtime(part.showtime)).map(|showtime| showtime.event);
+    let own = order.questions.iter().filter(|asked| Some(asked.event) == event);
+    own.filter_map(|asked| Some(format!("{} {}", asked.question.text, asked.answer_for(nth)?))).join("\n")
 }
 
 /// All answers of an order as text, one per line.

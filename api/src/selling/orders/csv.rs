@@ -222,7 +222,7 @@ struct SpreadsheetQuery {
         ("event" = Option<String>, Query, description = "Only for this event"),
         ("state" = Option<String>, Query, description = "Only in this state"),
         ("buyer" = Option<String>, Query,
-            description = "Part of the buyer's name or e-mail address, or a whole booking reference"),
+            description = "Part of the name or e-mail address of the buyer or of anybody on a ticket, or a whole booking reference"),
         ("email" = Option<String>, Query, description = "The buyer's whole e-mail address"),
         ("note" = Option<String>, Query, description = "Part of the staff's note"),
         ("placed_from" = Option<Time>, Query, description = "Placed at this time or later"),

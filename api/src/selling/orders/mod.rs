@@ -51,7 +51,7 @@ use std::time::Duration;
 use axum::extract::State as AxumState;
 use booking::command::{CancelOrder, Pay, PlaceOrder};
 use booking::finance::payments::OnlineState;
-use booking::ids::{CustomerId, HoldId, OrderId, OrganizationId, RefundId};
+use booking::ids::{CustomerId, HoldId, OrderId, OrganizationId, RefundId, ShowtimeId};
 use booking::selling::orders::Order;
 use booking::{Added, State};
 use documents::showtime_view::{ShowtimeView, order_showtimes};
@@ -135,6 +135,9 @@ pub(crate) struct OrderBody {
     /// Whether the season tickets take the place of the customer's open offer in their package, whose seats are then
     /// released. By default they do if they are at least as many.
     replaces_offer: Option<bool>,
+    /// Only at the box office: a showtime for which the tickets are admitted at once.
+    #[schema(value_type = Option<String>)]
+    let_in: Option<ShowtimeId>,
     /// If the buyer has ticked a box for marketing e-mails: its wording.
     #[schema(value_type = Option<String>, max_length = 1_000)]
     marketing_consent: Option<Box<str>>,
@@ -210,6 +213,7 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
         lines: Added(lines.map(Box::new)),
         campaign: campaign::parse(body.utm_source.as_deref(), body.utm_campaign.as_deref()),
         replaces_offer: Added(body.replaces_offer),
+        let_in: Added(body.let_in),
     };
     if let Pay::Remote { gifts, .. } = &order.pay {
         shop::limit_code_attempts(&app, &request, tenant, gifts).await?;
@@ -374,7 +378,7 @@ pub(crate) fn find(
         ("event" = Option<String>, Query, description = "Only for this event"),
         ("state" = Option<String>, Query, description = "Only in this state"),
         ("buyer" = Option<String>, Query,
-            description = "Part of the buyer's name or e-mail address, or a whole booking reference"),
+            description = "Part of the name or e-mail address of the buyer or of anybody on a ticket, or a whole booking reference"),
         ("email" = Option<String>, Query, description = "The buyer's whole e-mail address"),
         ("note" = Option<String>, Query, description = "Part of the staff's note"),
         ("placed_from" = Option<Time>, Query, description = "Placed at this time or later"),

@@ -174,6 +174,7 @@ impl OrderFilter {
             && self.buyer.as_ref().is_none_or(|part| {
                 part.matches(&buyer.name)
                     || part.matches(&buyer.email)
+                    || order.other_people().any(|other| part.matches(other))
                     || old_number(order).is_some_and(|value| part.matches(value))
             })
             && self.note.as_ref().is_none_or(|part| part.matches(&order.note))

@@ -284,7 +284,7 @@ impl OrderSpreadsheet {
         line.text(&priced.map(|(view, line)| view.ticket_kind_name(line.tier, line.ticket_type)).unwrap_or_default());
         line.text(&order.total.currency.to_string());
         line.money(Money { amount: priced.map_or(0, |(_, line)| line.unit_total()), ..order.total });
-        line.text(&answers::text(order, showtimes));
+        line.text(&answers::text_for(state, order, ticket));
         line.text(&order.note);
         line.text(&order.booking_reference().to_string());
         line.text(&order.ticket_number(ticket.id).to_string());

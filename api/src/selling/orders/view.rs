@@ -425,6 +425,7 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     let additions = AdditionJson::all(app, &state, order, viewer);
     let status = OrderStatusJson::new(&state, order);
     let next = NextSteps::new(&state, order, app.now_ms());
+    let asked = order.questions.iter().map(|asked| answers::view(&state, order, asked)).collect();
     let is_email_delayed =
         !staff && order.state == OrderState::Paid && delays::is_delayed(&state, order.id, app.now_ms());
     drop(state);
@@ -479,7 +480,7 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
         exchange_payment,
         tickets: order.tickets.iter().filter_map(|t| tickets::view(order, showtimes, t)).collect(),
         season_tickets: state.as_ref().map(|state| OrderedSeatJson::all(state, order)).unwrap_or_default(),
-        asked: order.questions.iter().map(answers::view).collect(),
+        asked,
         placed_at: Time(order.placed_at_ms),
         updated_at,
         history: history.map(|entry| step(entry, name(entry.1))).collect(),

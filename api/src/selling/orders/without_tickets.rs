@@ -38,6 +38,7 @@ impl OrderBody {
             waiver,
             customer,
             replaces_offer: None,
+            let_in: None,
             marketing_consent,
             utm_source: None,
             utm_campaign: None,

@@ -17,7 +17,7 @@ use crate::selling::orders::view::state_name;
 
 const COLUMNS: &str = "ticket,state,order,order_state,placed_at,event,title,showtime,starts_at,place,area,label,tier,\
     ticket_type,currency,price_minor,name,email,holder_name,holder_email,inside_since,code,\
-    booking_reference,number\r\n";
+    booking_reference,number,ticket_name\r\n";
 
 fn line(order: &Order, ticket: &Ticket, title: &str, json: &TicketJson) -> String {
     format_line(&[
@@ -45,6 +45,7 @@ fn line(order: &Order, ticket: &Ticket, title: &str, json: &TicketJson) -> Strin
         json.code.as_deref().unwrap_or_default(),
         &order.booking_reference().to_string(),
         &json.number.to_string(),
+        order.name_on(ticket),
     ])
 }
 

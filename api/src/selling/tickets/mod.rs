@@ -47,8 +47,8 @@ use crate::selling::orders;
 pub(crate) struct TicketJson<'a> {
     #[schema(value_type = String)]
     id: TicketId,
-    /// The number printed on the ticket: the order's booking reference and three more characters. It stays the same
-    /// when the ticket is transferred or reissued.
+    /// The number printed on the ticket: the order's booking reference and three more characters. It changes when
+    /// the ticket is reissued or taken back from a holder.
     #[schema(value_type = String, example = "K7TM-4QXP-H3D")]
     number: TicketNumber,
     #[schema(value_type = String)]
@@ -99,6 +99,9 @@ pub(crate) struct TicketJson<'a> {
     left_at: Option<Time>,
     /// How many times the ticket was transferred or reissued. Only the latest code is valid.
     generation: u16,
+    /// The name on the ticket, if the event asks for one and it was given. A holder's takes its place.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    name: Option<String>,
     /// The person that the ticket was transferred to.
     #[serde(skip_serializing_if = "Option::is_none")]
     holder: Option<HolderJson<'a>>,
@@ -180,6 +183,7 @@ pub(crate) fn view<'a>(
         inside_since: last_scan(Direction::In),
         left_at: last_scan(Direction::Out),
         generation: ticket.generation,
+        name: order.given_name(ticket).map(|_| order.name_on(ticket).to_owned()),
         holder: ticket.holder.as_deref().map(HolderJson::new),
         season_ticket: order.season_ticket_of(ticket),
         code: None,

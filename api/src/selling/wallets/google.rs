@@ -157,6 +157,7 @@ impl GooglePass {
             "classId": class_id,
             "state": if admission.is_some() { "ACTIVE" } else { "INACTIVE" },
             "ticketNumber": content.ticket_number.to_string(),
+            "ticketHolderName": admission.and_then(|admission| admission.name.as_ref()),
             "reservationInfo": { "confirmationCode": content.booking_reference.to_string() },
             "ticketType": admission.filter(|admission| !admission.kind.is_empty()).map(|admission| text(&admission.kind)),
             "seatInfo": seat,

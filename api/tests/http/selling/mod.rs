@@ -2,6 +2,7 @@
 
 mod access;
 pub(crate) mod answers;
+mod attendees;
 pub(crate) mod booking_references;
 mod costs;
 pub(crate) mod csv_exports;

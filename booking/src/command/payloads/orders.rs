@@ -103,6 +103,8 @@ pub struct PlaceOrder {
     pub campaign: Added<Box<Campaign>, 11>,
     /// Whether its season tickets take the place of the customer's offer in their package.
     pub replaces_offer: Added<bool, 13>,
+    /// Its tickets for this showtime are admitted at once. Only at the desk.
+    pub let_in: Added<ShowtimeId, 13>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -308,4 +310,29 @@ pub struct Reseat {
     pub moves: Vec<(TicketId, TicketPlace)>,
     /// Whether blocked seats may be used. Set for callers who could also unblock them.
     pub allow_blocked: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UndoAdmission {
+    pub organization: OrganizationId,
+    pub ticket: TicketId,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Guest {
+    /// The id for their order.
+    pub order: OrderId,
+    pub name: Box<str>,
+    pub tickets: u32,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AddGuests {
+    pub organization: OrganizationId,
+    pub showtime: ShowtimeId,
+    /// By default, the first area that has room, or else the best seats.
+    pub area: Option<u16>,
+    /// Why the tickets are free, such as "Band".
+    pub reason: Box<str>,
+    pub guests: Vec<Guest>,
 }

@@ -324,4 +324,5 @@ reasons! {
     DataOfCopy => "this is the data of a copy, which cannot become the real box office: restore a backup of the real one",
     OrderAlreadyPaid => "the order has been paid, so it cannot be replaced",
     RefundChanged => "the refund is not the one that was shown: read the notice again",
+    NotAdmitted => "the ticket has not been admitted",
 }

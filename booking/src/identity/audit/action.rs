@@ -294,4 +294,6 @@ actions! {
     AccountCreated = "account_created",
     RolledOver = "rolled_over",
     SwapRoundEnded = "swap_round_ended",
+    AdmissionUndone = "admission_undone",
+    GuestsAdded = "guests_added",
 }

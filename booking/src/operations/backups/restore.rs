@@ -123,6 +123,7 @@ impl Command {
                 | Self::ChangeHold(_)
                 | Self::ReplaceOrder(_)
                 | Self::PlaceOrder(_)
+                | Self::AddGuests(_)
                 | Self::ExchangeTickets(_)
                 | Self::SetResale(_)
                 | Self::Reserve(_)

@@ -1,21 +1,23 @@
 //! Scanning tickets at the door, and transferring them to other people. Entries and exits of a ticket must alternate,
 //! across all doors and nodes. Offline scans are judged by the time they were made, and wrong admissions are reported
-//! as conflicts. `attendance` counts the visitors. Ticket codes are parsed and verified in `api`.
+//! as conflicts. `attendance` counts the visitors, and `guests` adds a guest list. Ticket codes are parsed and
+//! verified in `api`.
 
 mod attendance;
+pub(crate) mod guests;
 
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource};
-use crate::command::{Actor, ScanTicket, TransferHeldTicket, TransferTicket, UndoTransfer, text};
+use crate::command::{Actor, ScanTicket, TransferHeldTicket, TransferTicket, UndoAdmission, UndoTransfer, text};
 use crate::finance::refunds::find;
 use crate::ids::{OrderId, OrganizationId, ShowtimeId, TicketId};
 use crate::operations::archive::ArchiveKey;
 use crate::selling::orders::{Order, OrderStep, Ticket, add_step, change};
 use crate::state::{Context, State};
-use crate::{limits, messages};
+use crate::{limits, messages, rules_version};
 
 pub(crate) use attendance::Attendances;
 pub use attendance::{Attendance, Gate, Presence};
@@ -75,6 +77,8 @@ pub enum Verdict {
     /// An offline scan that was valid when it was made, but another door has admitted the same ticket since. The fields
     /// describe that later entry.
     LetInSince { at_ms: u64, gate: Box<str> },
+    /// It had passed, and staff have said that it was a mistake.
+    Undone,
 }
 
 impl Verdict {
@@ -156,6 +160,56 @@ pub(crate) fn scan(
     reply(verdict, Some(order.id))
 }
 
+/// Lets in the valid tickets of an order that the desk has just sold for a showtime.
+pub(crate) fn let_in(state: &mut State, cx: &mut Context, actor: Actor, order: &Order, showtime: ShowtimeId) {
+    for ticket in order.valid_tickets_at(showtime) {
+        let entry = ScanTicket {
+            organization: order.organization,
+            showtime,
+            ticket: ticket.id,
+            generation: ticket.generation,
+            direction: Direction::In,
+            gate: Box::default(),
+            at_ms: None,
+        };
+        let scanned = scan(state, cx, actor, &entry);
+        debug_assert!(scanned.is_ok(), "the showtime is that of the order, which is in memory");
+    }
+}
+
+/// Takes a ticket's last entry back, with the exit that may have followed it.
+pub(crate) fn undo_admission(state: &mut State, cx: &mut Context, c: &UndoAdmission) -> Result<(), Rejection> {
+    let order = state.order_of_ticket(c.ticket);
+    state.require_in_memory(order.is_none().then_some(ArchiveKey::Ticket(c.ticket)))?;
+    let order = order.filter(|order| order.organization == c.organization);
+    let found = order.and_then(|order| Some((order.id, order.part_of(order.ticket(c.ticket)?)?.showtime)));
+    let (order, showtime) = found.ok_or(Rejection::NotFound(Resource::Ticket))?;
+    let scans = state.order(order).and_then(|order| order.ticket(c.ticket)).map_or(&[][..], |ticket| &ticket.scans);
+    let entry = scans.iter().rposition(|scan| scan.passed() && scan.direction == Direction::In);
+    let entry = entry.ok_or(Conflict::NotAdmitted)?;
+    update_ticket(state, cx, order, c.ticket, |ticket| {
+        for scan in ticket.scans.iter_mut().skip(entry).filter(|scan| scan.passed()) {
+            scan.verdict = Verdict::Undone;
+        }
+        let entries = ticket.admission.as_ref().map_or(0, |admission| admission.entries).saturating_sub(1);
+        ticket.admission = last_admission(&ticket.scans, entries);
+    });
+    cx.changes.push(Change::AttendanceChanged(showtime));
+    Ok(())
+}
+
+fn last_admission(scans: &[Scan], entries: u16) -> Option<Box<Admission>> {
+    let last = scans.iter().rfind(|scan| scan.passed())?;
+    Some(Box::new(Admission { direction: last.direction, at_ms: last.at_ms, gate: last.gate.clone(), entries }))
+}
+
+impl Ticket {
+    /// When it was first used to enter.
+    pub fn arrived_at_ms(&self) -> Option<u64> {
+        self.scans.iter().find(|scan| scan.passed()).map(|scan| scan.at_ms)
+    }
+}
+
 /// The index at which to insert a scan made at `at_ms`: after all scans made up to and including that time.
 fn insertion_index(scans: &[Scan], at_ms: u64) -> usize {
     scans.partition_point(|scan| scan.at_ms <= at_ms)
@@ -193,10 +247,7 @@ fn record(ticket: &mut Ticket, scan: Scan) {
     let entries = ticket.admission.as_ref().map_or(0, |a| a.entries).saturating_add(u16::from(entered));
     let mut scans = std::mem::take(&mut ticket.scans).into_vec();
     scans.insert(insertion_index(&scans, scan.at_ms), scan);
-    if let Some(last) = scans.iter().rfind(|scan| scan.passed()) {
-        let admission = Admission { direction: last.direction, at_ms: last.at_ms, gate: last.gate.clone(), entries };
-        ticket.admission = Some(Box::new(admission));
-    }
+    ticket.admission = last_admission(&scans, entries).or_else(|| ticket.admission.take());
     if scans.len() > limits::SCANS_PER_TICKET_MAX {
         let oldest = scans.iter().position(|scan| !scan.passed()).unwrap_or(0);
         scans.remove(oldest);
@@ -303,7 +354,14 @@ fn transfer_to(
     let part = order.parts.get(usize::from(ticket.part));
     cx.changes.extend(part.map(|part| Change::AttendanceChanged(part.showtime)));
     let step = if holder.is_some() { OrderStep::Transferred(id) } else { OrderStep::Reissued(id) };
-    change(state, cx, order.id, |order, now_ms| add_step(order, now_ms, actor, step));
+    // The former holder knows the number.
+    let renumbers = holder.is_none() && state.follows(rules_version::ATTENDEES);
+    change(state, cx, order.id, |order, now_ms| {
+        if renumbers {
+            order.renumber(id);
+        }
+        add_step(order, now_ms, actor, step);
+    });
     // A holder who passes the ticket on knows that it is gone.
     if expected_generation.is_none() {
         messages::orders::notify_taken_back(state, cx, &order, ticket);

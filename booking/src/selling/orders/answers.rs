@@ -11,7 +11,7 @@ use crate::catalogue::questions::Question;
 use crate::command::GivenAnswer;
 use crate::command::rejection::{AnswerFault, Rejection, Violation};
 use crate::ids::{EventId, ShowtimeId};
-use crate::selling::orders::{Order, OrderPart};
+use crate::selling::orders::{Order, OrderPart, Ticket};
 use crate::state::State;
 
 /// A question that applies to an order, with its answers.
@@ -23,6 +23,38 @@ pub struct OrderQuestion {
     /// Keyed by the ticket's number in the order, from 0. The answer to a per-order question is under 0. Missing
     /// answers have no entry.
     pub answers: BTreeMap<u16, Box<str>>,
+}
+
+impl Order {
+    /// The name that the buyer has given for a ticket.
+    pub fn given_name(&self, ticket: &Ticket) -> Option<&str> {
+        let mut names = self.questions.iter().filter(|asked| asked.question.name.is_some()).peekable();
+        names.peek()?;
+        let nth = self.tickets.iter().position(|one| one.id == ticket.id)? as u16;
+        names.find_map(|asked| asked.answers.get(&nth).map(|name| &**name))
+    }
+
+    /// Whom a ticket is for: the person it was transferred to, or else the one who was named, or else the buyer.
+    pub fn name_on<'a>(&'a self, ticket: &'a Ticket) -> &'a str {
+        let holder = ticket.holder.as_ref().map(|holder| &*holder.name);
+        holder.or_else(|| self.given_name(ticket)).unwrap_or(&self.buyer.name)
+    }
+
+    /// The names and addresses of everybody who has or had one of its tickets, apart from the buyer.
+    pub fn other_people(&self) -> impl Iterator<Item = &str> {
+        let names = self.questions.iter().filter(|asked| asked.question.name.is_some());
+        let holders = self.tickets.iter().filter_map(|ticket| ticket.holder.as_deref());
+        let holders = holders.flat_map(|holder| [&*holder.name, &*holder.email]);
+        names.flat_map(|asked| asked.answers.values()).map(|name| &**name).chain(holders)
+    }
+}
+
+impl OrderQuestion {
+    /// The answer that concerns the ticket at this position: its own, or the whole order's.
+    pub fn answer_for(&self, nth: usize) -> Option<&str> {
+        let key = if self.question.per == Per::Ticket { nth as u16 } else { 0 };
+        self.answers.get(&key).map(|answer| &**answer)
+    }
 }
 
 /// The position in the order and the showtime of each ticket that is for `event`.
@@ -139,6 +171,14 @@ pub(crate) fn carried_over(
     }
     let current = collect(state, parts, &[], true).unwrap_or_default();
     questions.extend(current.into_iter().filter(|asked| tickets_at(state, &order.parts, asked.event).is_empty()));
+    // A name also goes with its ticket to another event that asks for one.
+    for asked in questions.iter_mut().filter(|asked| asked.question.name.is_some()) {
+        let at_event = tickets_at(state, parts, asked.event);
+        for (old, new) in positions.iter().filter(|(_, new)| at_event.iter().any(|(nth, _)| nth == new)) {
+            let name = order.tickets.get(usize::from(*old)).and_then(|ticket| order.given_name(ticket));
+            asked.answers.extend(name.map(|name| (*new, name.into())));
+        }
+    }
     questions.into()
 }
 
@@ -157,8 +197,8 @@ pub(crate) fn without_showtime(state: &State, order: &Order, gone: ShowtimeId) -
     questions.into()
 }
 
-/// Returns an order's answers with the given corrections applied. A buyer can correct an answer only until the showtime
-/// that it concerns starts, and cannot remove a required answer.
+/// Returns an order's answers with the given corrections applied. A buyer can correct an answer only until it closes,
+/// and cannot remove a required answer.
 pub(crate) fn correct(
     state: &State,
     order: &Order,
@@ -180,15 +220,25 @@ pub(crate) fn correct(
                 AnswerFault::Required,
             ));
         }
-        let applies_to = |(ticket, _): &(u16, ShowtimeId)| question.per == Per::Order || *ticket == number;
-        let showtimes =
-            tickets_at(state, &order.parts, given_answer.event).into_iter().filter(applies_to).map(|(_, id)| id);
-        let begins_ms = showtimes.filter_map(|id| Some(state.showtime(id)?.details.starts_at_ms)).min();
-        if begins_ms.is_some_and(|begins_ms| begins_ms <= now_ms) {
+        if state.answer_closes_ms(order, given_answer.event, question, number).is_some_and(|at_ms| at_ms <= now_ms) {
             return Err(Violation::AnswersClosed.into());
         }
     }
     Ok(questions_asked)
+}
+
+impl State {
+    /// Until when the buyer can change an answer: the start of the first showtime that it concerns, or the time that
+    /// staff have set for names. `nth` is the ticket's position.
+    pub fn answer_closes_ms(&self, order: &Order, event: EventId, question: &Question, nth: u16) -> Option<u64> {
+        let applies_to = |(ticket, _): &(u16, ShowtimeId)| question.per == Per::Order || *ticket == nth;
+        let showtimes = tickets_at(self, &order.parts, event).into_iter().filter(applies_to);
+        let begins_ms = showtimes.filter_map(|(_, id)| Some(self.showtime(id)?.details.starts_at_ms)).min()?;
+        // The time that staff have set last also holds for earlier orders.
+        let current = self.event(event).and_then(|event| event.details.questions.iter().find_map(|one| *one.name));
+        let minutes = question.name.map_or(0, |own| current.unwrap_or(own).until_minutes_before_start);
+        Some(begins_ms.saturating_add_signed(-i64::from(minutes) * 60_000))
+    }
 }
 
 /// Whether every answer is valid for its question and belongs to an existing ticket. Used by the invariants.

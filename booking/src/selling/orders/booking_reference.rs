@@ -12,7 +12,7 @@ use sha2::{Digest, Sha256};
 
 use crate::ids::{OrderId, OrganizationId, TicketId};
 use crate::operations::archive::ArchiveKey;
-use crate::selling::orders::{Order, change};
+use crate::selling::orders::{Order, Ticket, change};
 use crate::state::{Context, State};
 use crate::{limits, rules_version};
 
@@ -58,8 +58,7 @@ impl BookingReference {
         Self(hash.iter().take(8).fold(0_u64, |value, byte| (value << 8) | u64::from(*byte)) % REFERENCE_COUNT)
     }
 
-    /// The number of one of the order's tickets. It names the ticket, not its code, so it stays the same when the
-    /// ticket is moved, transferred or reissued.
+    /// The number that one of the order's tickets was issued with.
     pub fn ticket_number(self, ticket: TicketId) -> TicketNumber {
         // The remainders of an order's ticket ids are consecutive, so they differ.
         let remainder = (ticket.0 % u128::from(SUFFIX_COUNT)) as u64;
@@ -76,15 +75,36 @@ impl Order {
 
     /// The number of one of this order's tickets.
     pub fn ticket_number(&self, ticket: TicketId) -> TicketNumber {
-        self.booking_reference().ticket_number(ticket)
+        let reference = self.booking_reference();
+        self.ticket(ticket).map_or_else(|| reference.ticket_number(ticket), |one| self.number_with(reference, one))
+    }
+
+    /// The same for a caller who has the order's reference already.
+    pub fn number_with(&self, reference: BookingReference, ticket: &Ticket) -> TicketNumber {
+        // New numbers count down from the first ticket's, because later tickets count up.
+        let new = ticket.renumbered.zip(self.tickets.first()).map(|(nth, first)| {
+            TicketId(first.id.0 % u128::from(SUFFIX_COUNT) + u128::from(SUFFIX_COUNT) - u128::from(nth))
+        });
+        reference.ticket_number(new.unwrap_or(ticket.id))
+    }
+
+    /// Gives a ticket a number that nobody has seen, as far as the order has any left.
+    pub(crate) fn renumber(&mut self, id: TicketId) {
+        let nth = self.tickets.iter().filter_map(|one| *one.renumbered).max().unwrap_or(0) + 1;
+        if usize::from(nth) + limits::TICKETS_PER_ORDER_MAX <= SUFFIX_COUNT as usize {
+            self.tickets.iter_mut().filter(|one| one.id == id).for_each(|one| *one.renumbered = Some(nth));
+        }
     }
 }
 
 impl State {
-    /// The organization's ticket with this number.
+    /// The organization's ticket that has this number, or was issued with it.
     pub fn ticket_by_number(&self, organization: OrganizationId, number: TicketNumber) -> Option<TicketId> {
-        let tickets = self.orders_by_reference(organization, number.reference).flat_map(|order| order.tickets.iter());
-        tickets.map(|ticket| ticket.id).find(|id| number.reference.ticket_number(*id) == number)
+        self.orders_by_reference(organization, number.reference).find_map(|order| {
+            let numbers =
+                |one: &Ticket| [order.number_with(number.reference, one), number.reference.ticket_number(one.id)];
+            Some(order.tickets.iter().find(|one| numbers(one).contains(&number))?.id)
+        })
     }
 }
 

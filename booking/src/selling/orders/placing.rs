@@ -39,11 +39,16 @@ pub(crate) fn place(
     actor: Actor,
     c: &PlaceOrder,
 ) -> Result<Arc<Order>, Rejection> {
+    if c.let_in.is_some() && !(c.organization.is_some() && c.pay.is_at_desk()) {
+        return Err(Violation::ChangeNeedsStaff.into());
+    }
     let order = place_as(state, cx, actor, c, false)?;
     for (seat, replaces) in order.season_seats().iter().filter_map(|seat| Some((seat, (*c.replaces_offer)?))) {
         crate::selling::packages::season_tickets::set_replaces_offer(state, cx, seat.id, replaces);
     }
-    Ok(order)
+    let Some(showtime) = *c.let_in else { return Ok(order) };
+    crate::selling::door::let_in(state, cx, actor, &order, showtime);
+    Ok(state.order(order.id).cloned().unwrap_or(order))
 }
 
 /// `is_imported` books the order as paid in another system, whatever `c.pay` says, and tells the buyer nothing.

@@ -61,6 +61,8 @@ pub struct Ticket {
     pub scans: Box<[Scan]>,
     /// Present while the ticket waits to be sold again.
     pub resale: Added<Box<Resale>, 10>,
+    /// Present once it has a new number. It counts such numbers in the order, from 1.
+    pub renumbered: Added<u16, 13>,
 }
 
 impl Ticket {
@@ -112,6 +114,7 @@ pub(crate) fn issue(cx: &mut Context, parts: &[OrderPart]) -> Shared<[Ticket]> {
                 admission: None,
                 scans: Box::default(),
                 resale: Added(None),
+                renumbered: Added(None),
             });
         }
     }

@@ -18,7 +18,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
         if order.reference_attempt.is_some() && sharing.len() > 1 {
             broken.push(format!("{id} was given the booking reference of another order"));
         }
-        let numbers: BTreeSet<_> = order.tickets.iter().map(|ticket| reference.ticket_number(ticket.id)).collect();
+        let numbers: BTreeSet<_> = order.tickets.iter().map(|ticket| order.number_with(reference, ticket)).collect();
         if numbers.len() != order.tickets.len() {
             broken.push(format!("two tickets of {id} have the same number"));
         }

@@ -16,7 +16,7 @@ use crate::fixture::{SHOP, SHOW_START_MS, event_details, place_hold};
 use crate::selling::order_editing::{empty_update, update};
 
 fn question(id: &str, kind: AnswerKind, required: bool, per: Per) -> Arc<Question> {
-    Arc::new(Question { id: id.into(), text: format!("{id}?").into(), kind, required, per })
+    Arc::new(Question { id: id.into(), text: format!("{id}?").into(), kind, required, per, name: Added(None) })
 }
 
 fn given_answer(question: &str, ticket: Option<u16>, answer: &str) -> GivenAnswer {

@@ -112,6 +112,7 @@ fn maximum_amounts_do_not_overflow() {
             lines: booking::Added(None),
             campaign: booking::Added(None),
             replaces_offer: booking::Added(None),
+            let_in: booking::Added(None),
         }
     };
     let rejected = fixture.apply(Command::PlaceOrder(Box::new(order(hold_ids))), None);

@@ -23,7 +23,7 @@ use crate::fixture::{SHOP, event_details};
 pub(super) fn event_with_questions() -> EventDetails {
     let question = |id: &str, kind, (required, per)| {
         let text = "Well?".into();
-        Arc::new(Question { id: id.into(), text, kind, required, per })
+        Arc::new(Question { id: id.into(), text, kind, required, per, name: Added(None) })
     };
     let meals = AnswerKind::Choice(vec!["soup".into(), "salad".into()]);
     let questions =
@@ -62,6 +62,7 @@ impl Generator {
             lines: Added(None),
             campaign: Added(None),
             replaces_offer: Added(None),
+            let_in: Added(None),
         }))
     }
 

@@ -331,6 +331,7 @@ impl Runner {
                 lines: Added(None),
                 campaign: Added(None),
                 replaces_offer: Added(None),
+                let_in: Added(None),
             })),
             "reseat" => self.reseat_command(staff, arguments),
             "block" => {

@@ -171,3 +171,19 @@ fn rejected_scans_are_evicted_first() {
     let expected = SCANS_PER_TICKET_MAX.div_ceil(3);
     assert_eq!((rejected, usize::from(ticket.admission.unwrap().entries)), (expected, expected));
 }
+
+#[test]
+fn undoing_takes_back_one_entry_at_a_time() {
+    let mut shop = Shop::new();
+    let order = shop.paid_order(&[(1, &[0])]);
+    let ticket = shop.get(order).tickets[0].id;
+    for direction in [Direction::In, Direction::Out, Direction::In, Direction::Out] {
+        scan(&mut shop, ticket, 1, 0, direction);
+    }
+    for attended in [1, 0] {
+        shop.fixture.must(Command::UndoAdmission(booking::command::UndoAdmission { organization: SHOP, ticket }));
+        assert_eq!(invariants::check(&shop.fixture.state), Vec::<String>::new());
+        assert_eq!(shop.fixture.state.attendance(ShowtimeId(1)), Attendance { tickets: 1, attended, inside: 0 });
+    }
+    assert_eq!(shop.get(order).tickets[0].admission, None);
+}

@@ -443,6 +443,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/attendees": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List attendees
+         * @description One item for each valid ticket, by surname. Without `limit`, all are returned. A file has a column for each question.
+         */
+        get: operations["get_attendees"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/audit": {
         parameters: {
             query?: never;
@@ -5636,7 +5656,11 @@ export interface paths {
         /** List the orders with complimentary tickets */
         get: operations["get_showtimes_showtime_guest-list"];
         put?: never;
-        post?: never;
+        /**
+         * Add guests
+         * @description Each guest gets a complimentary order, also before and after the sale. Repeating the request adds nobody twice. To take somebody off the list, cancel their order.
+         */
+        post: operations["post_showtimes_showtime_guest-list"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6377,6 +6401,26 @@ export interface paths {
         put?: never;
         post?: never;
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/tickets/{ticket}/admission": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Undo an admission
+         * @description Takes the ticket's last entry back, with the exit that may have followed it. Its scans then have the verdict `undone`, and count nowhere.
+         */
+        delete: operations["delete_tickets_ticket_admission"];
         options?: never;
         head?: never;
         patch?: never;
@@ -7584,6 +7628,10 @@ export interface components {
              */
             address: string;
         };
+        AddedGuests: {
+            /** @description Without the empty ones. */
+            lines: components["schemas"]["GuestLine"][];
+        };
         /** @description A local time that does not exist or occurs twice because clocks change. */
         AdjustedTime: {
             local_starts_at: string;
@@ -7601,10 +7649,10 @@ export interface components {
             ticket?: number | null;
         };
         /**
-         * @description How a question is answered: with any `text`, one of its `choices`, or `yes` or `no`.
+         * @description How a question is answered: with any `text`, one of its `choices`, or `yes` or `no`. A `name` is asked for each ticket, and is printed on it and shown at the door. An event can have one such question.
          * @enum {string}
          */
-        AnswerKind: "text" | "choice" | "yes_no";
+        AnswerKind: "text" | "choice" | "yes_no" | "name";
         ApiKey: {
             created_at?: components["schemas"]["Time"] | null;
             /** @description Whether the key no longer works: `expires_at` has passed, or the cluster secret that it came from was replaced. */
@@ -7719,6 +7767,8 @@ export interface components {
         Asked: {
             /** @description The answers that were given; a ticket without an answer has no item. */
             answers: components["schemas"]["Answer"][];
+            /** @description Only for a name: until when the buyer can change it, for each ticket in the order. Null for those of other events. */
+            closes_at?: (components["schemas"]["Time"] | null)[];
             event: string;
             question: components["schemas"]["Question"];
         };
@@ -7738,6 +7788,46 @@ export interface components {
             /** Format: int32 */
             tickets: number;
             tiers: components["schemas"]["TierAttendance"][];
+        };
+        Attendee: {
+            /** @description By the ID of the question: the ticket's own answer, or that of its whole order. */
+            answers: {
+                [key: string]: string;
+            };
+            arrived_at?: components["schemas"]["Time"] | null;
+            booking_reference: string;
+            buyer: string;
+            /** @description The holder's address, or else the buyer's. */
+            email: string;
+            /** @description What the order has for this showtime, such as `2 × Camping`. Only with its first ticket, so that nothing counts twice. */
+            extras: string[];
+            inside: boolean;
+            /** @description Section, row and number, or the name of the area. */
+            label: string;
+            /** @description The ticket's holder, or else the person who was named, or else its buyer. */
+            name: string;
+            number: string;
+            order: string;
+            /** @description The name of the subscription or the pass that the ticket belongs to. */
+            package_name?: string | null;
+            showtime: string;
+            starts_at: components["schemas"]["Time"];
+            ticket: string;
+            ticket_type_name: string;
+        };
+        AttendeeList: {
+            /** @description How many of them have come in. */
+            arrived: number;
+            items: components["schemas"]["Attendee"][];
+            next_cursor?: string | null;
+            /** @description The event's questions apart from the name, and then those that it no longer asks. */
+            questions: components["schemas"]["AttendeeQuestion"][];
+            /** @description How many match, on all pages. */
+            total: number;
+        };
+        AttendeeQuestion: {
+            id: string;
+            text: string;
         };
         /** @description Who gets the message: choose at most one; by default everybody. */
         Audience: {
@@ -8451,7 +8541,7 @@ export interface components {
         CallList: {
             changed_at?: components["schemas"]["Time"] | null;
             counts: components["schemas"]["CallCounts"];
-            /** @description Everybody who had places then, by name. */
+            /** @description Everybody who had places then, by surname. */
             items: components["schemas"]["Call"][];
             /** @description What has become of the tickets that were valid then. */
             outcomes: components["schemas"]["OutcomeCount"][];
@@ -9264,7 +9354,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported" | "links_replaced" | "termination_changed" | "tickets_scanned" | "extras_collected" | "waitlist_joined" | "waitlist_entry_changed" | "alert_requested" | "consent_given" | "consent_refused" | "template_saved" | "image_changed" | "membership_activated" | "party_rung" | "pickup_changed" | "termination_declared" | "letters_posted" | "right_brought_back" | "account_created" | "rolled_over" | "swap_round_ended";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported" | "links_replaced" | "termination_changed" | "tickets_scanned" | "extras_collected" | "waitlist_joined" | "waitlist_entry_changed" | "alert_requested" | "consent_given" | "consent_refused" | "template_saved" | "image_changed" | "membership_activated" | "party_rung" | "pickup_changed" | "termination_declared" | "letters_posted" | "right_brought_back" | "account_created" | "rolled_over" | "swap_round_ended" | "admission_undone" | "guests_added";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -9453,6 +9543,8 @@ export interface components {
         DoorTicket: {
             /** @description `wheelchair`, `companion`, `restricted_view` or `aisle`. */
             attributes?: string[];
+            /** @description With `names`: the buyer, if they have named somebody else. */
+            buyer?: string | null;
             /** @description Whether the ticket has been admitted, even if its holder has left since. */
             came?: boolean;
             card?: components["schemas"]["DoorCard"] | null;
@@ -9463,7 +9555,7 @@ export interface components {
             label: string;
             /** @description With `names`: the names of the buyer's membership schemes. */
             memberships?: string[];
-            /** @description With `names`: the ticket's holder, or else its buyer. */
+            /** @description With `names`: the ticket's holder, or else the person who was named, or else its buyer. */
             name?: string | null;
             /** @description The number printed on the ticket. */
             number: string;
@@ -10191,7 +10283,7 @@ export interface components {
             /** @description ID of the first organization. */
             organization: string;
         };
-        /** @description A party may be in several lists. `access` is in the order of the seating plan, and the others are by name. */
+        /** @description A party may be in several lists. `access` is in the order of the seating plan, and the others are by surname. */
         FrontOfHouse: {
             /** @description Parties with a wheelchair space or a member's free companion, and customers with access needs. */
             access: components["schemas"]["FrontOfHouseParty"][];
@@ -10563,6 +10655,21 @@ export interface components {
             places: string[];
             reason: string;
         };
+        GuestLine: {
+            /** @description From 1. */
+            line: number;
+            name: string;
+            outcome: components["schemas"]["GuestOutcome"];
+            /** @description The label of each place. */
+            places: string[];
+            /** Format: int32 */
+            tickets: number;
+        };
+        /**
+         * @description `listed`: somebody of this name is on the list already, or on an earlier line. `unreadable`: the line has no name, or not 1 to 100 tickets. Only those who are `added` get tickets.
+         * @enum {string}
+         */
+        GuestOutcome: "added" | "listed" | "no_room" | "unreadable";
         Health: {
             status: string;
         };
@@ -12000,6 +12107,16 @@ export interface components {
             /** @description False stops donations. A fund cannot be deleted. */
             offered?: boolean;
         };
+        NewGuests: {
+            /** @description The ID of a standing area. By default the first area that has room, or else the best seats. */
+            area?: string | null;
+            /** @description Adds nobody. */
+            preview?: boolean;
+            /** @description Why the tickets are free, such as `Band`. */
+            reason: string;
+            /** @description Up to 500 lines, each with a name and the number of tickets: `Ada Lovelace, 2`. Without a number it is one ticket, and `Ada +1` is two. */
+            text: string;
+        };
         NewMembership: {
             customer: string;
             /** @description Of its e-mails, as a BCP 47 language tag. */
@@ -12456,6 +12573,8 @@ export interface components {
             gift?: components["schemas"]["WantedGift"] | null;
             /** @description Holds for one or more showtimes of an organization. Empty for a donation or a membership alone, or with `adds_to`. */
             holds: string[];
+            /** @description Only at the box office: a showtime for which the tickets are admitted at once. */
+            let_in?: string | null;
             /** @description If the buyer has ticked a box for marketing e-mails: its wording. */
             marketing_consent?: string | null;
             memberships?: components["schemas"]["WantedMembership"][];
@@ -13589,6 +13708,11 @@ export interface components {
             /** @description Whether an answer is required, except at the box office. */
             required?: boolean;
             text: string;
+            /**
+             * Format: int32
+             * @description Only for a `name`: until when buyers can change it. By default 0, and negative for a time after the start.
+             */
+            until_minutes_before_start?: number | null;
         };
         Queue: {
             draw: components["schemas"]["QueueDraw"];
@@ -13840,7 +13964,7 @@ export interface components {
             recorded_at: components["schemas"]["Time"];
             /** @description The showtime the door was scanning for. */
             showtime: string;
-            /** @description The result that the scanning device was given, such as `admitted`. */
+            /** @description The result that the scanning device was given, such as `admitted`, or `undone` if staff have taken it back. */
             verdict: string;
             way: components["schemas"]["Way"];
         };
@@ -14344,7 +14468,7 @@ export interface components {
             gate?: string;
             /**
              * Format: int32
-             * @description How many times the ticket was transferred or reissued; only with `ticket`. By default 0, but a number finds a reissued ticket unless that was transferred.
+             * @description How many times the ticket was transferred or reissued; only with `ticket`. By default 0, but its present number finds a reissued ticket unless that was transferred.
              */
             generation?: number;
             slots?: components["schemas"]["Slots"] | null;
@@ -14361,6 +14485,8 @@ export interface components {
             gate?: string | null;
             /** @description The names of the buyer's membership schemes. */
             memberships?: string[];
+            /** @description Whom the ticket is for: its holder, or else the person who was named, or else its buyer. */
+            name?: string | null;
             /** @description Whether to let the person through. */
             ok: boolean;
             /** @description For `wrong_showtime`: the showtime that the ticket is for. */
@@ -15422,8 +15548,10 @@ export interface components {
             /** @description Section, row and number, or the name of the area. */
             label: string;
             left_at?: components["schemas"]["Time"] | null;
+            /** @description The name on the ticket, if the event asks for one and it was given. A holder's takes its place. */
+            name?: string | null;
             /**
-             * @description The number printed on the ticket: the order's booking reference and three more characters. It stays the same when the ticket is transferred or reissued.
+             * @description The number printed on the ticket: the order's booking reference and three more characters. It changes when the ticket is reissued or taken back from a holder.
              * @example K7TM-4QXP-H3D
              */
             number: string;
@@ -17171,6 +17299,13 @@ export interface components {
             };
             content?: never;
         };
+        /** @description Undone */
+        "204-9": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content?: never;
+        };
         /** @description Refused */
         "400-2": {
             headers: {
@@ -17237,7 +17372,7 @@ export interface components {
         booking_reference: string;
         /** @description Only with tickets for this event */
         bought: string;
-        /** @description Part of the buyer's name or e-mail address, or a whole booking reference */
+        /** @description Part of the name or e-mail address of the buyer or of anybody on a ticket, or a whole booking reference */
         buyer: string;
         /** @description Only those who came to this event */
         came: string;
@@ -17999,6 +18134,45 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ArchiveGaps"];
+                };
+            };
+        };
+    };
+    get_attendees: {
+        parameters: {
+            query?: {
+                /** @description All its showtimes. Name either this or `showtime` */
+                event?: string;
+                showtime?: string;
+                /** @description Only those who first came in at this time or later */
+                arrived_since?: components["schemas"]["Time"];
+                /** @description Part of the name on the ticket, or of the buyer's */
+                q?: string;
+                /** @description `json` (the default), or `csv` or `xlsx` for the whole list */
+                format?: string;
+                /** @description Of a file's headings: `en` (the default), `de`, `fr` or `tr` */
+                language?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The attendees */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AttendeeList"];
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
                 };
             };
         };
@@ -22379,7 +22553,7 @@ export interface operations {
                 event?: components["parameters"]["event-2"];
                 /** @description Only in this state */
                 state?: components["parameters"]["state"];
-                /** @description Part of the buyer's name or e-mail address, or a whole booking reference */
+                /** @description Part of the name or e-mail address of the buyer or of anybody on a ticket, or a whole booking reference */
                 buyer?: components["parameters"]["buyer"];
                 /** @description The buyer's whole e-mail address */
                 email?: components["parameters"]["email"];
@@ -22477,7 +22651,7 @@ export interface operations {
                 event?: components["parameters"]["event-2"];
                 /** @description Only in this state */
                 state?: components["parameters"]["state"];
-                /** @description Part of the buyer's name or e-mail address, or a whole booking reference */
+                /** @description Part of the name or e-mail address of the buyer or of anybody on a ticket, or a whole booking reference */
                 buyer?: components["parameters"]["buyer"];
                 /** @description The buyer's whole e-mail address */
                 email?: components["parameters"]["email"];
@@ -26032,13 +26206,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Undone */
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
+            204: components["responses"]["204-9"];
         };
     };
     get_showtimes: {
@@ -26607,6 +26775,36 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Page_Guest"];
+                };
+            };
+        };
+    };
+    "post_showtimes_showtime_guest-list": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewGuests"];
+            };
+        };
+        responses: {
+            /** @description What has become of each line */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AddedGuests"];
                 };
             };
         };
@@ -27829,7 +28027,7 @@ export interface operations {
                 event?: components["parameters"]["event-2"];
                 /** @description Only in this state */
                 state?: components["parameters"]["state"];
-                /** @description Part of the buyer's name or e-mail address, or a whole booking reference */
+                /** @description Part of the name or e-mail address of the buyer or of anybody on a ticket, or a whole booking reference */
                 buyer?: components["parameters"]["buyer"];
                 /** @description The buyer's whole e-mail address */
                 email?: components["parameters"]["email"];
@@ -27887,6 +28085,24 @@ export interface operations {
                     "image/svg+xml": string;
                 };
             };
+        };
+    };
+    delete_tickets_ticket_admission: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the ticket */
+                ticket: components["parameters"]["ticket"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: components["responses"]["204-9"];
         };
     };
     post_tickets_ticket_passes: {

@@ -141,6 +141,7 @@ fn order(
         lines: Added(None),
         campaign: Added(None),
         replaces_offer: Added(None),
+        let_in: Added(None),
     };
     let placed = orders::placing::place_as(state, cx, actor, &place, is_imported);
     placed.inspect_err(|_| holds::end(state, cx, hold.id, holds::HoldState::Released))

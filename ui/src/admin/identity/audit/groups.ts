@@ -75,6 +75,8 @@ export const GROUP_OF: Record<Schemas['Deed']['action'], Group | null> = {
   hold_overridden: 'orders',
   seats_reserved: 'orders',
   tickets_reissued: 'orders',
+  admission_undone: 'orders',
+  guests_added: 'orders',
   gift_sold: 'orders',
   customer_created: 'orders',
   customer_changed: 'orders',
