@@ -47,7 +47,7 @@ export const legal = (demo) => ({
 
     await footer.getByRole('link', { name: 'Withdraw from contract' }).click();
     await fillIn(page, 'Ada Lovelace', email);
-    await page.getByRole('main').getByText('1 Tallow Lane, Leeds').waitFor();
+    await page.getByRole('main').getByText('To Lantern <b>Ltd</b>, 1 Tallow Lane, Leeds').waitFor();
     await checkAllViews(page, 'withdraw');
     await page.getByRole('button', { name: 'Confirm withdrawal' }).click();
     await page.getByRole('heading', { name: 'We’ve received your withdrawal' }).waitFor();

@@ -229,6 +229,30 @@ export const memberships = (demo) => ({
     await payButton(page, '€80.00').waitFor();
   },
 
+  'leaving: a granted member cancels, and staff undo and record it': async () => {
+    const [house, page, email] = [await withFriends(demo), await visitor(PHONE), address('grace')];
+    const { id: customer } = await house.call('POST', '/customers', { name: 'Grace Hopper', emails: [email] });
+    await house.call('POST', '/memberships', { customer, scheme: house.presale.presales[0].scheme });
+    await page.goto(`${demo.url}/withdraw?cancel&of=${house.id}`);
+    await page.getByLabel('Membership', { exact: true }).check();
+    await fillIn(page, 'Grace Hopper', email);
+    await button(page, 'Cancel now').tap();
+    const link = async () =>
+      (await letters(demo, email)).flatMap(({ text }) => /\/withdraw\?notice\S+/.exec(text) ?? [])[0];
+    await page.goto(demo.url + (await until('the acknowledgement is written', link)));
+    await page.locator('[data-notice=open]', { hasText: 'The membership ends on' }).waitFor();
+    await button(page, 'Cancel now').tap();
+    await page.locator('[data-notice=carried_out]').waitFor();
+
+    const staff = await visitor(onAnotherDay(DESK));
+    await signIn(demo, staff, await newOwner(demo, house));
+    await staff.goto(`${demo.url}/admin/customer/${customer}`);
+    await button(staff, 'Undo the cancellation').click();
+    await button(staff, 'Record a cancellation').click();
+    await staff.getByText('Cancelled, ends on').waitFor();
+    assert.deepEqual([...page.complaints, ...staff.complaints], []);
+  },
+
   'memberships: a member withdraws by the e-mailed link, and a stranger’s cancellation reaches To do': async () => {
     const [house, member, email] = [await withFriends(demo), await visitor(PHONE), address('rosalind')];
     await member.goto(`${demo.url}/s/${house.later}`);
@@ -240,6 +264,7 @@ export const memberships = (demo) => ({
     await payButton(member, '€60.00').tap();
     await pay(member);
     await state(member, 'paid');
+    const orderUrl = member.url();
 
     const page = await visitor(PHONE);
     const footer = (name) => page.getByRole('contentinfo').getByRole('link', { name });
@@ -255,6 +280,10 @@ export const memberships = (demo) => ({
     await checkAllViews(page, 'withdrawal to confirm');
     await button(page, 'Confirm withdrawal').tap();
     await page.locator('[data-notice=carried_out]').waitFor();
+    await member.goto(page.url());
+    await member.locator('[data-notice=carried_out]').waitFor();
+    await member.goto(`${demo.url}/join?of=${house.id}`);
+    await member.getByLabel('Start my benefits now').waitFor();
 
     await footer('Cancel a contract').tap();
     await fillIn(page, 'Sam <b>Stranger</b>', address('sam'));
@@ -273,9 +302,15 @@ export const memberships = (demo) => ({
       .waitFor();
     await button(staff, 'Mark as done').click();
     await button(staff, 'Undo').click();
+    await button(staff, 'Discard unmatched notices…').click();
+    await button(staff, 'Discard 1 notice').click();
+    await staff.getByText('No notices are waiting.').waitFor();
+    await staff.getByRole('link', { name: 'Done', exact: true }).click();
+    await button(staff, 'Undo').click();
     await staff.locator('[data-notice=open]').waitFor();
+    await staff.getByRole('link', { name: 'Waiting', exact: true }).click();
 
-    const order = await house.call('GET', `/orders/${/ord_\w+/.exec(member.url())[0]}`);
+    const order = await house.call('GET', `/orders/${/ord_\w+/.exec(orderUrl)[0]}`);
     await button(staff, 'Match to an order').click();
     await staff.getByRole('dialog').getByLabel('Booking reference').fill(order.booking_reference);
     await staff.getByRole('dialog').getByText('Rosalind Franklin').waitFor();

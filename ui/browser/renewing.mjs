@@ -254,6 +254,8 @@ export const renewing = (demo) => ({
     await page.getByText('Show all 2 dates').click();
     await postponed.waitFor();
     await button(page, 'Pay €24.00').waitFor();
+    const email = page.locator('input[type=email]');
+    await until('the buyer is filled in', async () => (await email.inputValue()) === 'ben.dearer@example.org');
     assert.deepEqual(page.complaints, []);
   },
 
@@ -285,8 +287,10 @@ export const renewing = (demo) => ({
     await checkAllViews(page, 'renewal-invoice');
     await link(page, 'Cancel subscription').click();
     await page.getByLabel('As soon as possible').check();
-    await page.getByText(/ends straight away.*The refund is €60.00/s).waitFor();
     await checkAllViews(page, 'subscription-cancellation');
+    assert.equal(await link(page, 'Withdraw from contract').count(), 0);
+    await button(page, 'Cancel now').click();
+    await page.locator('[data-notice=open]', { hasText: /straight away.*€60.00 comes off the unpaid invoice/s }).waitFor();
     await button(page, 'Cancel now').click();
     await page.locator('[data-notice=carried_out]').waitFor();
     await link(page, 'View your order').click();
@@ -299,18 +303,43 @@ export const renewing = (demo) => ({
     await page.getByText('Sam has the ticket').waitFor();
     await page.reload();
     await link(page, 'Cancel subscription').click();
-    await page.getByLabel('As soon as possible').check();
-    // Each date's share is €10, and a single ticket costs €15.
-    await page.getByText(/The refund is €5.00.*single-ticket price.*€5.00 smaller/s).waitFor();
-    await page.getByLabel('At the end of the season').check();
     await button(page, 'Cancel now').click();
-    await page.locator('[data-notice=carried_out]', { hasText: 'ends with this season' }).waitFor();
+    await page.locator('[data-notice=carried_out]', { hasText: /ends with this season.*won’t be renewed/s }).waitFor();
     await link(page, 'View your order').click();
     await page.getByRole('img', { name: /^Season ticket code for the door/ }).waitFor();
     await page.getByText('This subscription is cancelled.').waitFor();
     assert.equal(await link(page, 'Cancel subscription').count(), 0);
+    await link(page, 'Give up the remaining dates too').click();
+    await button(page, 'Cancel now').click();
+    // Each date's share is €10, and a single ticket costs €15.
+    await page.getByText(/The refund is €5.00.*single-ticket price.*€5.00 smaller/s).waitFor();
     await page.goto(`${demo.url}/renew#${codes['Ben Okri']}`);
     await state(page, 'ended');
     assert.deepEqual(page.complaints, []);
+  },
+
+  'leaving: one season ends when it is cancelled, and a changed refund is shown first': async () => {
+    const page = await visitor(SMALL_PHONE);
+    const cancel = (order) => page.goto(order.replace('/o/', '/withdraw?cancel&order='));
+    const buyer = { name: 'Ben Okri', email: 'ben.leaves@example.org' };
+    await cancel(await (await theatre(demo, false)).sell(buyer, 'D-1'));
+    await button(page, 'Cancel now').click();
+    await page.locator('[data-notice=carried_out]', { hasText: 'won’t be renewed' }).waitFor();
+    await link(page, 'View your order').click();
+    await page.getByText('This subscription is cancelled.').waitFor();
+
+    const { call, sell } = await theatre(demo, true);
+    const order = await sell(buyer, 'D-1');
+    await cancel(order);
+    await page.getByLabel('As soon as possible').check();
+    await button(page, 'Cancel now').click();
+    await page.locator('[data-notice=open]', { hasText: /check the amount.*The refund is €20.00/s }).waitFor();
+    const { id, tickets } = await call('GET', `/orders/${/ord_\w+/.exec(order)[0]}`);
+    await call('POST', `/orders/${id}/refunds`, { tickets: [tickets[0].id] });
+    await button(page, 'Cancel now').click();
+    await page.getByText('The refund has changed').waitFor();
+    await page.locator('[data-notice=open]', { hasText: 'The refund is €10.00' }).waitFor();
+    await button(page, 'Cancel now').click();
+    await page.locator('[data-notice=carried_out]', { hasText: 'The refund is €10.00' }).waitFor();
   },
 });

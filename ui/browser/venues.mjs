@@ -23,8 +23,8 @@ export const venues = (demo) => ({
 
     // The drawing is there before the server has said anything; what it refuses stands beside its field.
     await page.getByLabel('Rows', { exact: true }).fill('6');
-    await page.getByLabel('Wheelchair spaces').fill('A1, Z9');
     await page.locator('canvas[data-drawn="120"]').waitFor();
+    await page.getByLabel('Wheelchair spaces').fill('A1, Z9');
     await page.locator('.field:has-text("Wheelchair spaces") .wrong').waitFor();
     await page.getByLabel('Wheelchair spaces').fill('A1');
     await button('Add a price band').click();

@@ -69,6 +69,8 @@
   const hasBasket = $derived(isBasket || (!!here.path && allKept().some((item) => !item.order || item.paysUntil)));
   /** The programme of several houses, any of which may sell what can be withdrawn from or cancelled. */
   const isShared = $derived(!brand() && route.page === 'browse' && !meta('house').length);
+  /** The law wants the link for withdrawing to stand out, but allows no other offer beside the form for cancelling. */
+  const isCancelling = $derived(route.page === 'withdraw' && /[?&]cancel/.test(here.query) && !here.query.includes('notice='));
   let anyHasSubscriptions = $state(false);
   const sellsSubscriptions = $derived(isShared ? anyHasSubscriptions : brand()?.sells_packages);
   /** A phone's header has room for two links, and the programme needs none to itself. */
@@ -140,10 +142,10 @@
       <a href="/terms{ofHouse()}">{say('nav.terms')}</a>
       <a href="/privacy{ofHouse()}">{say('nav.privacy')}</a>
       <a href="/legal{ofHouse()}">{say('nav.legal')}</a>
-      {#if brand()?.sells_gifts || brand()?.has_contracts || isShared}<a href="/withdraw{ofHouse()}">{say('nav.withdraw')}</a>{/if}
       {#if brand()?.has_contracts || isShared}<a href="/withdraw?cancel{ofHouse().replace('?', '&')}">{say('nav.cancel')}</a>{/if}
       <a href="/account">{say('account')}</a>
     </div>
+    {#if (brand()?.sells_gifts || brand()?.has_contracts || isShared) && !isCancelling}<a class="button small withdraw" href="/withdraw{ofHouse()}">{say('nav.withdraw')}</a>{/if}
     <div class="choices"><Choices /></div>
     {#if sellerLine()}<p class="reach dim">{sellerLine()}</p>{/if}
   </div>
@@ -151,6 +153,7 @@
 
 <style>
   main:focus { outline: none; }
+  .withdraw { border: 2px solid; }
   .choices { display: flex; flex-wrap: wrap; gap: inherit; min-inline-size: 0; }
   .contact { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--s4); }
   @media (max-width: 69.99rem) { .own { display: none; } }

@@ -55,6 +55,8 @@ export function followOrder(order: Order): void {
   keep(read().flatMap(follow));
 }
 
+export const forgetJoinedBy = (order: string): void => keep(read().filter((one) => one.order !== order));
+
 /** Without an organization, all are forgotten. */
 export const forgetJoined = (organization?: string): void =>
   keep(read().filter((one) => organization && one.organization !== organization));

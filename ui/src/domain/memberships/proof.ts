@@ -7,6 +7,7 @@ const MEMBER = 'usher.member';
 
 export const memberToken = (): string | undefined => device.get(MEMBER);
 export const keepMemberToken = (token?: string): void => void device.set(MEMBER, token);
+export const memberTokenIn = (hash: string): string | undefined => /^#(umt_[\w.-]*)/.exec(hash)?.[1];
 export const mayBeMember = (): boolean => !!memberToken() || isKnown();
 
 /** Sends the token with a request. One that no longer works is forgotten, because it must not stop a sale. */

@@ -13,6 +13,9 @@
   import { Work } from '$lib/components/work.svelte';
   import WithdrawalEffectText from '$domain/legal/WithdrawalEffectText.svelte';
   import { loadAllProfiles } from '$domain/legal/seller';
+  import { readMember } from '$domain/memberships/membership-api';
+  import { memberToken } from '$domain/memberships/proof';
+  import { asSender } from './sender';
   import { t } from 'texts:withdraw';
 
   type Notice = Schemas['Termination'];
@@ -21,10 +24,12 @@
     /** Without one, the form asks which house is meant. */
     organization: string | undefined;
     order: Schemas['Order'] | undefined;
-    headers: Record<string, string>;
+    token: string;
+    /** The end that a cancellation starts with. */
+    ends: 'term' | 'now';
     onsent: (notice: Notice) => void;
   };
-  let { kind, organization, order, headers, onsent }: Props = $props();
+  let { kind, organization, order, token, ends: firstEnds, onsent }: Props = $props();
   const CONTRACTS = {
     withdrawal: ['gift_voucher', 'membership', 'subscription'],
     cancellation: ['subscription', 'membership'],
@@ -33,7 +38,7 @@
   const work = new Work();
   const { buyer, booking_reference = '' } = untrack(() => order) ?? {};
   const entered = $state({ name: buyer?.name ?? '', email: buyer?.email ?? '', reference: booking_reference });
-  const ending = $state({ ends: 'term', day: '', reason: '' });
+  const ending = $state({ ends: untrack<string>(() => firstEnds), day: '', reason: '' });
   let house = $state('');
   let chosen: Notice['contract'] | undefined = $state();
   let isProved = $state(!!buyer);
@@ -63,8 +68,13 @@
     },
   );
 
+  const post = (body: Schemas['NewTermination'], key = {}) =>
+    asSender(token, (proof) => given(client.POST('/api/v1/terminations', { headers: { ...proof, ...key }, body })));
+
   onMount(async () => {
-    const known = !order && knownAs() ? await readKnownBuyer().catch(() => undefined) : undefined;
+    if (order) return;
+    const reading = knownAs() ? readKnownBuyer() : memberToken() ? readMember(organization) : undefined;
+    const known = await reading?.catch(() => undefined);
     if (!known?.email) return;
     entered.name ||= known.name;
     entered.email ||= known.email;
@@ -72,13 +82,13 @@
   });
 
   $effect(() => {
-    const asked = isProved && body && { ...body, preview: true };
+    const asked = kind === 'withdrawal' && isProved && body && { ...body, preview: true };
     isPreviewing = !!asked;
     if (!asked) return;
     let isCurrent = true;
     const timer = setTimeout(async () => {
       // A notice can be sent without a preview, so a failure is not shown.
-      const answer = await given(client.POST('/api/v1/terminations', { headers, body: asked })).catch(() => undefined);
+      const answer = await post(asked).catch(() => undefined);
       if (isCurrent) [preview, isPreviewing] = [answer, false];
     }, TYPING_MS);
     return () => {
@@ -90,10 +100,8 @@
   async function send(submitted: SubmitEvent): Promise<void> {
     submitted.preventDefault();
     if (work.busy || !body) return;
-    const whole = { ...body, language: language() };
-    const request = (key: Record<string, string>) =>
-      given(client.POST('/api/v1/terminations', { headers: { ...headers, ...key }, body: whole }));
-    await work.do(async () => onsent(await once.send(request, whole)));
+    const whole = { ...body, language: language(), expected_refund: preview?.effect?.refund.amount ?? 0 };
+    await work.do(async () => onsent(await once.send((key) => post(whole, key), whole)));
   }
 </script>
 

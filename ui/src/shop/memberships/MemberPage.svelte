@@ -7,7 +7,7 @@
   import { type Member, readHousehold } from '$domain/memberships/membership-api';
   import { claimBasket } from './claim-benefits';
   import { forgetJoined } from '$domain/memberships/joined.svelte';
-  import { keepMemberToken, memberToken } from '$domain/memberships/proof';
+  import { keepMemberToken, memberToken, memberTokenIn } from '$domain/memberships/proof';
   import { cardsOf, isValid } from '$domain/memberships/presale-rules';
   import { t } from 'texts:members';
   import { brand, home, houseName, ofHouse, wear } from '$lib/components/brand.svelte';
@@ -45,7 +45,7 @@
   }
 
   async function read(): Promise<void> {
-    const token = /^#(umt_[\w.-]*)/.exec(here.hash)?.[1];
+    const token = memberTokenIn(here.hash);
     // On a site with several organizations, "My tickets" has the cards of them all.
     if (!token && !organization && !memberToken()) return go('/find', true);
     people = token ? await openLink(token) : await readHousehold(organization);

@@ -2,10 +2,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, meta, type Schemas } from '$lib/api/client';
-  import { holdToken, ofOrder, tokenIn } from '$lib/api/kept';
+  import { ofOrder, tokenIn } from '$lib/api/kept';
+  import { memberTokenIn } from '$domain/memberships/proof';
+  import { asSender } from '$shop/legal/sender';
   import WithdrawalForm from '$shop/legal/WithdrawalForm.svelte';
   import WithdrawalReceipt from '$shop/legal/WithdrawalReceipt.svelte';
   import { brand, ofHouse, sellerLine, wear } from '$lib/components/brand.svelte';
+  import Filled from '$lib/components/Filled.svelte';
   import Title from '$lib/components/Title.svelte';
   import { go, here } from '$lib/navigation/router.svelte';
   import { t } from 'texts:withdraw';
@@ -15,8 +18,9 @@
 
   let { id: _ }: { id: string } = $props();
   const query = $derived(new URLSearchParams(here.query));
-  const token = $derived(tokenIn(here.hash) ?? ofOrder(query.get('order') ?? '')?.token ?? '');
-  const headers = $derived(token ? holdToken(token) : {});
+  const token = $derived(
+    tokenIn(here.hash) ?? memberTokenIn(here.hash) ?? ofOrder(query.get('order') ?? '')?.token ?? '',
+  );
   const contact = $derived([sellerLine() || brand()?.name, brand()?.email].filter(Boolean).join(', '));
   let found: Found | undefined = $state.raw();
   const kind = $derived(found?.notice?.kind ?? (query.has('cancel') ? 'cancellation' : 'withdrawal'));
@@ -31,10 +35,16 @@
       if (termination === sent?.id) return { notice: sent };
       if (termination) {
         const params = { path: { termination } };
-        return { notice: await given(client.GET('/api/v1/terminations/{termination}', { params, headers })) };
+        const notice = await asSender(token, (headers) =>
+          given(client.GET('/api/v1/terminations/{termination}', { params, headers })),
+        );
+        return { notice };
       }
       if (!order) return {};
-      return { order: await given(client.GET('/api/v1/orders/{order}', { params: { path: { order } }, headers })) };
+      const params = { path: { order } };
+      return {
+        order: await asSender(token, (headers) => given(client.GET('/api/v1/orders/{order}', { params, headers }))),
+      };
     } catch {
       return { problem: termination ? 'withdraw.no_notice' : 'withdraw.no_order' };
     }
@@ -69,17 +79,27 @@
   {#if found?.notice}
     <WithdrawalReceipt notice={found.notice} {token} onchange={(notice) => (found = { notice: (sent = notice) })} />
   {:else if found}
-    <p class="say">{t(`withdraw.lead.${kind}`)}</p>
+    <!-- Section 312k of the German Civil Code allows nothing beside the fields of a cancellation and its button. -->
+    {#if kind === 'withdrawal'}<p class="say">{t('withdraw.lead.withdrawal')}</p>{/if}
     {#if found.problem}<p class="note warn" role="alert">{t(found.problem)}</p>{/if}
-    <WithdrawalForm {kind} {organization} order={found.order} {headers} onsent={show} />
+    <WithdrawalForm
+      {kind}
+      {organization}
+      order={found.order}
+      {token}
+      ends={query.get('ends') === 'now' ? 'now' : 'term'}
+      onsent={show}
+    />
     {#if kind === 'withdrawal'}
       <h2 class="rule">{t('withdraw.right')}</h2>
       <p>{t('withdraw.right.period')}</p>
       <p>{t('withdraw.right.letter')} <a href="/legal{ofHouse()}">{contact || t('nav.legal')}</a></p>
       <p>{t('withdraw.right.effect')}</p>
       <p>{t('withdraw.right.not')}</p>
-    {:else}
-      <p>{t('withdraw.instead')} <a href="/withdraw{ofHouse()}">{t('nav.withdraw')}</a></p>
+      <h2 class="rule">{t('withdraw.model')}</h2>
+      {#each t('withdraw.model.text').split('\n') as text (text)}
+        <p><Filled {text} seller={contact || '…'} /></p>
+      {/each}
     {/if}
   {:else}
     <div class="skeleton" aria-hidden="true"><div></div></div>

@@ -66,7 +66,7 @@
       <div role="status">{#each found as { isRight, text } (text)}<p class="note {isRight ? 'good' : 'bad'}">{text}</p>{/each}</div>
       <p class="small dim">{tell('draw.command')}<br /><code translate="no">usher --server {location.origin} queue check {id}{hash ? ` --hash ${hash}` : ''}</code></p>
     {:else}
-      <p>{tell('draw.later')}</p>
+      <p>{tell(queue.draw.members ? 'draw.later.members' : 'draw.later')}</p>
     {/if}
     <p><a href="/q/{id}">{tell('draw.back')}</a></p>
   </div>

@@ -1,4 +1,4 @@
-<!-- Under a continuing subscription: the way to cancel it, or that it has ended. -->
+<!-- Under a subscription: that it has ended, or the way to cancel one that continues. -->
 <script lang="ts">
   import { now } from '$lib/api/now.svelte';
   import type { OpenOrder } from '$shop/orders/open-order.svelte';
@@ -13,7 +13,7 @@
     tickets.find(({ renewal }) => renewal?.state === 'kept' || renewal?.state === 'ordered')?.renewal,
   );
   const hasDatesLeft = $derived(tickets.some((one) => nextEvening(one, now())));
-  const cancelLink = $derived(`/withdraw?cancel&order=${order}${open.token ? `#${open.token}` : ''}`);
+  const cancelLink = (more = '') => `/withdraw?cancel&order=${order}${more}${open.token ? `#${open.token}` : ''}`;
 </script>
 
 {#snippet nextSeason({ package_name: name, code }: NonNullable<typeof renewed>)}
@@ -26,7 +26,7 @@
     {#if hasDatesLeft}{t('season.ended.valid')}{/if}
     {#if renewed}{@render nextSeason(renewed)}{/if}
     {#if hasDatesLeft && tickets.some(({ continuing }) => continuing) && !open.keptAt}
-      <a class="no-print" href={cancelLink}>{t('season.ended.early')}</a>
+      <a class="no-print" href={cancelLink('&ends=now')}>{t('season.ended.early')}</a>
     {/if}
   </p>
 {:else if ticket && !open.keptAt}
@@ -35,7 +35,7 @@
     {:else if !ticket.renewal || ticket.renewal.state === 'open'}<p class="small dim">
         {t('season.continues')}
       </p>{/if}
-    <a class="button small" href={cancelLink}>
+    <a class="button small" href={cancelLink()}>
       {t('season.cancel')}
     </a>
   </div>

@@ -52,9 +52,8 @@ export const soldSeats = (
     return returned >= 0 && move?.from && move.from !== label ? { sold: move.from, label } : [];
   });
 
-/** Whether a continuing subscription was cancelled, for today or for the end of the season. */
-export const hasEnded = (tickets: SeasonTicket[]): boolean =>
-  tickets.every(({ continuing, state }) => continuing && state === 'ended');
+/** Whether the subscription was cancelled, for today or for the end of the season. */
+export const hasEnded = (tickets: SeasonTicket[]): boolean => tickets.every(({ state }) => state === 'ended');
 
 /** The renewal to lead to. There is none once the seats have been released. */
 export const renewalOf = (tickets: SeasonTicket[]): SeasonTicket['renewal'] =>

@@ -61,6 +61,7 @@
   const { hold, payment, ready } = $derived(sale);
   const tickets = $derived(sumOf(sale.items.map((item) => ticketsIn(item.hold))));
   const kind = $derived(sale.items.every((item) => item.hold.package) ? '.season' : printer().afterSale ? '.print' : '');
+  const seasonHolds = $derived(sale.items.filter((item) => item.hold.package && !item.isRenewal).map((item) => item.hold));
   const leftOut = $derived(countLeftOut(sale.items));
   const loneCompanions = $derived(hold ? unaccompanied(sale.offers, hold) : 0);
   const canFind = $derived(!sale.hasOtherCurrency && (sale.tickets > 0 || (!!sale.held && !sale.reservation)));
@@ -147,6 +148,11 @@
         <UseCredit {customer} {payment} onused={focus} />
       {/snippet}
     </Chosen>
+  {/if}
+  {#if sale.buyer.customer && seasonHolds.length}
+    {#await import('$admin/subscriptions/renewal/DeskOpenOfferField.svelte') then { default: OpenOffer }}
+      {#key sale.buyer.customer}<OpenOffer customer={sale.buyer.customer} holds={seasonHolds} onanswer={(replaces) => (sale.replacesOffer = replaces)} />{/key}
+    {/await}
   {/if}
   {#if sale.hasLostCredit && !payment.parts.some(({ method }) => method === 'gift')}<p class="note warn" role="alert">{word('desk.credit.lost')}</p>{/if}
   {#if ready}<Tenders bind:this={tenders} {payment} keys={KEYS} isRestLarge={false} />{/if}

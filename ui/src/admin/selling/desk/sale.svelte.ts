@@ -38,6 +38,8 @@ export class Sale extends Choice {
   lostNote = $state('');
   /** Whether credit was taken out of the payment because the customer changed. */
   hasLostCredit = $state(false);
+  /** Whether the season tickets take the place of the customer's open offer, if the clerk has been shown one. */
+  replacesOffer: boolean | undefined;
   /** Another date whose seats were released because time ran out. */
   expired: SaleItem | undefined = $state.raw();
   /** This date's hold as it was when it last got another customer's prices. */
@@ -337,7 +339,7 @@ export class Sale extends Choice {
     const { change } = payment;
     const beyond = beyondLimit || items.some(({ overrides }) => overrides.includes('group'));
     const waiver = payment.way === 'free' ? { free_places: 0, fees: false, reason: this.terms.reason.trim() } : this.waiver;
-    const body = { holds: items.map(({ hold }) => hold.id), ...bodyOf(this.lines), customer: this.buyer.customer, payment: boxOfficePayment(payment), ...(beyond ? { beyond_limit: true } : {}), buyer: buyerOf(this.buyer), waiver };
+    const body = { holds: items.map(({ hold }) => hold.id), ...bodyOf(this.lines), customer: this.buyer.customer, payment: boxOfficePayment(payment), ...(beyond ? { beyond_limit: true } : {}), buyer: buyerOf(this.buyer), waiver, replaces_offer: this.replacesOffer };
     try {
       await this.#sold({ order: await this.#once.send((headers) => given(client.POST('/api/v1/orders', { headers, body }))), change });
     } catch (error) {

@@ -28,6 +28,8 @@
   const { value: control, problem } = $derived(room);
   const n = (value: number) => new Intl.NumberFormat(language()).format(value);
   const queue = $derived(control?.settings.enabled ? control.queue : undefined);
+  /** The state of the members' line, until the general sale opens. */
+  const presale = $derived(queue?.state === 'early' || queue?.state === 'gathering' ? queue.members_state : undefined);
   const moment = (at: string | null | undefined) => (at && about ? `${day(at, about.zone)}, ${time(at, about.zone)}` : '');
   /** Everybody who has joined: past their turn, inside, waiting with a chance, and waiting without one. */
   const parts = $derived.by(() => {
@@ -69,14 +71,20 @@
     {/if}
   </Head>
   {#if work.problem ?? problem}<Refusal problem={(work.problem ?? problem) as Problem} />{/if}
-  <p class="lead" role="status">{word(`queue.is.${queue?.state ?? 'off'}`, { when: moment(queue?.state === 'early' ? queue.gathers_at : queue?.opens_at) })}</p>
+  {#if presale}
+    <p class="lead" role="status" data-presale>
+      {#if presale === 'early' || presale === 'gathering'}{word(`queue.presale.${presale}`, { when: moment(queue?.members_open_at) })}
+      {:else}{word('queue.presale.open', { when: moment(queue?.members_open_at) })} {word(`queue.is.${presale}`)}{/if}
+    </p>
+  {/if}
+  <p class="lead" role="status">{#if presale}{word('queue.presale.others')}{/if} {word(`queue.is.${queue?.state ?? 'off'}`, { when: moment(queue?.state === 'early' ? queue.gathers_at : queue?.opens_at) })}</p>
   {#if queue}
     {#if control.provider_pace}<p class="note">{word('queue.provider', { n: control.provider_pace })}</p>{/if}
     {#if control.health < 100 && queue.waiting && queue.state === 'moving'}<p class="note">{word('queue.slowed', { n: Math.max(1, Math.floor((control.settings.pace * control.health) / 100)) })}</p>{/if}
     {#if control.email_delay_minutes}<p class="note warn">{word('queue.mail', { time: roughly(control.email_delay_minutes) })}</p>{/if}
     {#if control.under_attack}<p class="note warn">{word('queue.attack')}</p>{/if}
     <dl class="figures">
-      <div><dt>{word('queue.waiting')}</dt><dd data-figure="waiting">{n(queue.waiting)}</dd>{#if queue.takes_code}<dd>{word('queue.members', { n: control.members_waiting })}</dd>{/if}</div>
+      <div><dt>{word('queue.waiting')}</dt><dd data-figure="waiting">{n(queue.waiting)}</dd>{#if queue.takes_code || queue.members_state}<dd>{word('queue.members', { n: control.members_waiting })}</dd>{/if}</div>
       <div><dt>{word('queue.admitted')}</dt><dd data-figure="admitted">{n(control.admitted)}</dd><dd>{word('queue.speed', { n: control.per_minute })}</dd></div>
       <div><dt>{word('queue.free')}</dt><dd>{n(queue.tiers.reduce((sum, tier) => sum + tier.free, 0))}</dd><dd>{word('queue.held', { n: queue.tiers.reduce((sum, tier) => sum + tier.held, 0) })}</dd></div>
       <div><dt>{word('queue.partners')}</dt><dd>{n(control.partners_places)}</dd></div>

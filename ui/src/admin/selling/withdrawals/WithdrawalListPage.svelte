@@ -11,6 +11,7 @@
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { Paged } from '$admin/kit/paged.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
+  import WithdrawalDiscardDialog from './WithdrawalDiscardDialog.svelte';
   import WithdrawalMatchDialog from './WithdrawalMatchDialog.svelte';
   import { t } from 'texts:admin-withdrawals+withdraw';
 
@@ -20,6 +21,7 @@
   const [list, work] = [new Paged<Notice>(), new Work()];
   let asks: Notice | undefined = $state.raw();
   let matching: Notice | undefined = $state.raw();
+  let isDiscarding = $state(false);
 
   $effect(() => {
     const wanted = isDone ? { state: 'done', sort: 'newest' } : { state: 'open' };
@@ -53,7 +55,11 @@
   }
 </script>
 
-<Head title={t('notices')} sub={t('notices.sub')} />
+<Head title={t('notices')} sub={t('notices.sub')}>
+  {#if !isDone && list.items?.some(({ obstacle }) => obstacle === 'unmatched')}
+    <button class="button" type="button" onclick={() => (isDiscarding = true)}>{t('notices.discard')}</button>
+  {/if}
+</Head>
 <nav class="tabs" aria-label={t('notices')}>
   <a href="/admin/withdrawals" aria-current={isDone ? undefined : 'page'}>{t('notices.open')}</a>
   <a href="/admin/withdrawals/done" aria-current={isDone ? 'page' : undefined}>{t('notices.done')}</a>
@@ -102,7 +108,11 @@
                 </button>
               {/if}
               {#if notice.order}<a href="/admin/order/{notice.order}">{t('notices.order')}</a>
-              {:else}<a href="/admin/customers?q={encodeURIComponent(notice.reference || notice.email)}">
+              {:else}<a
+                  href="/admin/customers?q={encodeURIComponent(
+                    (!notice.membership && notice.reference) || notice.email,
+                  )}"
+                >
                   {t('notices.customer')}
                 </a>{/if}
             </div>
@@ -117,7 +127,15 @@
 {:else if list.items}
   <div class="card empty"><p>{t(isDone ? 'notices.done.none' : 'notices.open.none')}</p></div>
 {/if}
-{#if matching}
+{#if isDiscarding}
+  <WithdrawalDiscardDialog
+    ondone={() => {
+      isDiscarding = false;
+      void list.load();
+    }}
+    onno={() => (isDiscarding = false)}
+  />
+{:else if matching}
   {@const notice = matching}
   <WithdrawalMatchDialog
     {notice}
@@ -142,7 +160,9 @@
   <ActionDialog
     title={t(`notices.sure.${notice.kind}`)}
     does={t('notices.carry_out')}
-    run={(headers) => change(notice, { state: 'carried_out' }, headers)}
+    request={notice.effect?.refund.amount}
+    run={(headers) => change(notice, { state: 'carried_out', expected_refund: notice.effect?.refund.amount }, headers)}
+    onrefused={() => ask(notice).catch(() => undefined)}
     onno={() => (asks = undefined)}
   >
     <WithdrawalDeclaration {notice} />

@@ -90,6 +90,12 @@
         {#if hasMailServer()}{@render action('mem.card.send', () => work.do(send))}{/if}
       {/if}
       {#if isRunning || is === 'lapsed'}{@render action('mem.day', () => ([asks, day] = ['day', until ?? '']))}{/if}
+      {#if isRunning && !membership.renewed}
+        {@const { cancelled } = membership}
+        {@render action(cancelled ? 'mem.cancel.undo' : 'mem.cancel', () =>
+          work.do(() => change({ cancelled: !cancelled })),
+        )}
+      {/if}
       {#if is === 'gift'}{@render action('mem.activate', () => (asks = 'member'))}
       {:else if isRunning}{@render action('mem.end', () => (asks = 'end'))}
       {:else if is === 'ended'}{@render action('mem.end.undo', () => work.do(() => change({ ended: false })))}{/if}

@@ -1,7 +1,7 @@
 <!-- What staff have to do by hand in a renewal. Each entry names who is affected and leads to the remedy. -->
 <script lang="ts">
   import { may } from '$admin/shared/session/session.svelte';
-  import { isPastDeadline, obstacleOf, unsoldIn, whyUntold } from './seat-right-text';
+  import { arrearsOf, isPastDeadline, obstacleOf, unsoldIn, whyUntold } from './seat-right-text';
   import { countOf, type Filter, found } from './renewal-figures';
   import { deskLink, type Renewal, type Right, seatsOf } from './renewal';
   import { t } from 'texts:admin-renewal';
@@ -21,6 +21,7 @@
   const overdue = $derived(found(rights, 'overdue', ''));
   const uninvoiced = $derived(found(rights, 'uninvoiced', ''));
   const cancelling = $derived(found(rights, 'cancelling', ''));
+  const owing = $derived(found(rights, 'arrears', ''));
   const unsold = $derived(found(rights, 'unsold', ''));
   // An e-mail may only be on its way, so those who have none come before the others.
   const urgencyOf = (right: Right) => 2 * Number(isPastDeadline(right)) + Number(!right.email);
@@ -33,7 +34,7 @@
       (!singlesFrom || Date.parse(singlesFrom) < Date.parse(renewal.new_subscribers_from ?? '')),
   );
   const count = $derived(
-    [impossible, overdue, uninvoiced, cancelling, unsold].flat().length +
+    [impossible, overdue, uninvoiced, cancelling, owing, unsold].flat().length +
       Math.max(untold.length, renewal.untold) +
       Number(needsLettersLater) +
       Number(areSinglesEarly),
@@ -98,6 +99,14 @@
       </li>
     {/each}
     {@render rest(cancelling, 'cancelling')}
+    {#each owing.slice(0, SHOWN) as right (right.id)}
+      {@const id = `${right.id}-arrears`}
+      <li>
+        {@render what(id, 'warn', `${right.name}, ${seatsOf(right)}`, arrearsOf(right))}
+        {#if may('sell')}{@render action(id, t('renew.resolve'), () => onopen(right))}{/if}
+      </li>
+    {/each}
+    {@render rest(owing, 'arrears')}
     {#each unsold.slice(0, SHOWN) as right (right.id)}
       {#each right.unsold ?? [] as date (date.showtime)}
         {@const id = `${right.id}-${date.showtime}`}

@@ -91,6 +91,7 @@
           </div>
         {/each}
       </dl>
+      {#if outcome.in_arrears}<p class="note warn">{t('renew.arrears.n', { n: outcome.in_arrears })}</p>{/if}
       <UnusualSeatRightList rights={outcome.exceptions} />
       <RolloverLeftOutList {outcome} />
       {#if hasSome}<p class="note">{t('renew.next.some')}</p>{/if}

@@ -1,4 +1,4 @@
-<!-- The subscribers who do not simply keep their seats after a rollover or an import, and why. -->
+<!-- The subscribers who do not simply keep their seats after a rollover or an import, or are in arrears. -->
 <script lang="ts">
   import Exact from '$lib/components/Exact.svelte';
   import { remarksOn } from './seat-right-text';
@@ -7,9 +7,10 @@
 
   let { rights }: { rights: Right[] } = $props();
   const PAGE = 20;
-  const KINDS = ['impossible', 'moved', 'substituted'] as const;
+  const KINDS = ['impossible', 'moved', 'substituted', 'kept'] as const;
   let most = $state(PAGE);
-  const kindOf = ({ state, former }: Right) => KINDS[state === 'impossible' ? 0 : former?.length ? 1 : 2];
+  const kindOf = ({ state, former, substitutes }: Right) =>
+    KINDS[state === 'impossible' ? 0 : former?.length ? 1 : substitutes.length ? 2 : 3];
   const sorted = $derived(KINDS.flatMap((kind) => rights.filter((right) => kindOf(right) === kind)));
 </script>
 

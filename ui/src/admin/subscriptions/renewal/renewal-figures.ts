@@ -19,6 +19,7 @@ export const FILTERS = [
   'overdue',
   'uninvoiced',
   'cancelling',
+  'arrears',
   'unsold',
   'letter',
   'substituted',
@@ -52,6 +53,7 @@ export function rateOf(rights: Right[]): { renewing: number; all: number; share:
 function isIn(right: Right, filter: Filter): boolean {
   if (filter === 'untold' || filter === 'overdue' || filter === 'uninvoiced' || filter === 'cancelling')
     return !!right[filter];
+  if (filter === 'arrears') return !!right.arrears;
   if (filter === 'unsold') return !!right.unsold?.length;
   if (filter === 'letter') return !right.email && isIn(right, 'undecided');
   if (filter === 'substituted') return right.substitutes.length > 0;

@@ -1,5 +1,6 @@
 // Describes anything unusual about a subscriber's seats.
 import { now } from '$lib/api/now.svelte';
+import { money } from '$lib/i18n/format';
 import { seatsIn } from '$admin/shared/desk/places';
 import { startOf } from '$admin/shared/subscriptions/subscription';
 import type { Renewal, Right } from './renewal';
@@ -21,9 +22,12 @@ export function stateOf({ state, untold, overdue }: Right): string {
   return t(`renew.state.${state === 'lapsed' || state === 'cancelled' ? 'ended' : state}`);
 }
 
+export const arrearsOf = ({ arrears }: Right): string => (arrears ? t('renew.arrears', { sum: money(arrears) }) : '');
+
 export const remarksOn = (right: Right): string[] =>
   [
     obstacleOf(right),
+    arrearsOf(right),
     right.state === 'lapsed' || right.state === 'cancelled' ? t(`renew.why.${right.state}`) : '',
     right.former?.length && right.seats.length ? t('renew.former', { seats: seatsIn(right.former).join(' · ') }) : '',
     ...right.substitutes.map((one) =>
