@@ -399,6 +399,11 @@ export const memberships = (demo) => ({
     await button(page, 'Apply').tap();
     await takeBest(page);
     await payButton(page, '€76.00').waitFor();
+
+    const staff = await visitor(onAnotherDay(DESK));
+    await signIn(demo, staff, await newOwner(demo, house));
+    await staff.goto(`${demo.url}/admin/queue/${house.showtime}`);
+    await staff.locator('[data-presale]', { hasText: /presale opened on.*being let in/s }).waitFor();
     assert.deepEqual(page.complaints, []);
   },
 

@@ -256,6 +256,7 @@ export const renewing = (demo) => ({
     await button(page, 'Pay €24.00').waitFor();
     const email = page.locator('input[type=email]');
     await until('the buyer is filled in', async () => (await email.inputValue()) === 'ben.dearer@example.org');
+    assert.equal(await page.locator('input[autocomplete=name]').inputValue(), 'Ben Okri');
     assert.deepEqual(page.complaints, []);
   },
 

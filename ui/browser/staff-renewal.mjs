@@ -1,7 +1,9 @@
 // The renewal of a subscription, from last season's subscribers and a list to the swap round.
 import assert from 'node:assert/strict';
-import { button, clerk, downloaded, look, nav, shows } from './clerk.mjs';
+import { button, clerk, downloaded, hold, look, nav, shows } from './clerk.mjs';
 import { until } from './demo.mjs';
+import { theatre } from './renewing.mjs';
+import { newHouse } from './season.mjs';
 import { smallHouse } from './small-house.mjs';
 
 const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
@@ -62,6 +64,40 @@ export const staffRenewal = (demo) => ({
     await page.reload();
     await nav(page.locator('[data-exceptions] li', { hasText: 'They have sent a cancellation' }), 'Resolve…');
     await page.getByText(email).first().waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'staff: arrears are flagged, and the desk asks whether a sale replaces an open offer': async () => {
+    const house = await newHouse(demo, `Arrears ${Date.now()}`);
+    const { call, ids, first, next, openRenewal } = await theatre(demo, true, house.house);
+    const held = await call('POST', `/packages/${first.id}/holds`, { places: ids('D-1').map((id) => ({ id })) });
+    await call('POST', '/orders', {
+      holds: [held.id],
+      buyer: { name: 'Ben Okri', email: 'ben.arrears@example.org' },
+      payment: { method: 'box_office', tenders: [{ method: 'invoice' }] },
+    });
+    const page = await clerk(demo, `/admin/subscription/${first.id}?view=next&to=${next.id}`, house.owner);
+    await page.getByText('1 subscriber hasn’t paid this season’s invoice').waitFor();
+    await page.locator('[data-unusual]').getByText('They still owe €20').waitFor();
+    await openRenewal();
+    await page.goto(`${demo.url}/admin/subscription/${next.id}?view=renewal`);
+    await page.locator('[data-exceptions]').getByText('They still owe €20').waitFor();
+
+    async function sell(replaces) {
+      await page.goto(`${demo.url}/admin/desk/${next.id}`);
+      await page.getByLabel('Sell before sales open').check();
+      await page.locator('[data-cell]').first().focus();
+      await hold(page, 1);
+      await page.getByRole('combobox', { name: 'Name' }).fill('Ben Okri');
+      await page.getByRole('option', { name: 'Ben Okri' }).click();
+      const question = page.locator('[data-open-offer]').getByLabel('This sale replaces the offer');
+      assert.ok(await question.isChecked());
+      await question.setChecked(replaces);
+      await look(page, 'renewal-open-offer');
+      await downloaded(page, button(page, 'Sell 1 season ticket'));
+      return (await call('GET', `/seat-rights?package=${next.id}`)).items[0].state;
+    }
+    assert.deepEqual([await sell(false), await sell(true)], ['open', 'kept']);
     assert.deepEqual(page.complaints, []);
   },
 
