@@ -291,7 +291,9 @@ export const renewing = (demo) => ({
     await checkAllViews(page, 'subscription-cancellation');
     assert.equal(await link(page, 'Withdraw from contract').count(), 0);
     await button(page, 'Cancel now').click();
-    await page.locator('[data-notice=open]', { hasText: /straight away.*€60.00 comes off the unpaid invoice/s }).waitFor();
+    await page
+      .locator('[data-notice=open]', { hasText: /straight away.*€60.00 comes off the unpaid invoice/s })
+      .waitFor();
     await button(page, 'Cancel now').click();
     await page.locator('[data-notice=carried_out]').waitFor();
     await link(page, 'View your order').click();
