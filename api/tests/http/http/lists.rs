@@ -137,10 +137,12 @@ async fn every_filter_rejects_an_unknown_value_and_says_what_it_expects() {
 #[tokio::test]
 async fn every_list_takes_the_limit_and_consistency_that_it_documents() {
     let fixture = ListFixture::new().await;
+    let of_event = format!("&event={}", fixture.fixture.event);
     for ListRoute { path, parameters } in fixture.list_routes().await {
         for (name, value) in [("limit", "20"), ("consistency", "linearizable")] {
             if parameters.iter().any(|parameter| parameter["name"] == name) {
-                assert_eq!(fixture.get(&format!("{path}?{name}={value}")).await.status, 200, "{path}?{name}");
+                let of = if path.ends_with("/attendees") { &*of_event } else { "" };
+                assert_eq!(fixture.get(&format!("{path}?{name}={value}{of}")).await.status, 200, "{path}?{name}");
             }
         }
     }

@@ -48,7 +48,9 @@ impl Club {
         let mut order = json!({"holds": [id(&hold)], "buyer": {"name": "Ada Buyer", "email": "ada@example.org"},
             "answers": answers, "payment": {"method": "box_office", "kind": "cash"}});
         order.as_object_mut().unwrap().extend(more.as_object().cloned().unwrap_or_default());
-        call(&self.node, "POST", "orders", &order).await.expect(201)
+        let mut placed = call(&self.node, "POST", "orders", &order).await.expect(201);
+        placed["token"] = hold["token"].clone();
+        placed
     }
 
     async fn attendees(&self, query: &str) -> Value {
@@ -87,7 +89,8 @@ async fn a_name_is_on_the_ticket_at_the_door_and_in_the_search_until_it_is_erase
         assert_eq!(found(typed).await, json!([order["id"]]), "{typed}");
     }
 
-    call(node, "POST", "erasures", &json!({"email": "ada@example.org"})).await.expect(200);
+    let erasures = format!("organizations/{}/erasures", order["organization"].as_str().unwrap());
+    call(node, "POST", &erasures, &json!({"email": "ada@example.org"})).await.expect(200);
     assert_eq!(found("ozer").await, json!([]));
     assert_eq!(column(&club.attendees("").await["items"], "name"), json!(["Uma Wells", ""]));
 }

@@ -94,8 +94,8 @@ async fn door_staff_can_type_a_ticket_number_also_after_the_ticket_is_reissued()
 
     let lost = json!({ "tickets": [order["tickets"][1]["id"]] });
     let reissued = post(&node, &format!("/orders/{}/reissue", id(&order)), lost).await.expect(200);
-    assert_eq!(reissued["tickets"][1]["number"], second);
-    assert_eq!(scan(second).await["verdict"], "admitted");
+    assert_eq!(scan(second).await["verdict"], "replaced");
+    assert_eq!(scan(reissued["tickets"][1]["number"].as_str().unwrap()).await["verdict"], "admitted");
 
     let audit = get(&node, &format!("/audit?object={}", id(&order))).await;
     assert_eq!(audit["items"][0]["object_name"], order["booking_reference"]);

@@ -97,9 +97,9 @@ async fn a_cancellation_leaves_a_list_to_tick_off() {
     call(&node, "PATCH", &customer, &json!({"phone": "+43 664 777"})).await.expect(200);
 
     let list = get(&node, &calls).await;
-    assert_eq!(column(&list["items"], "name"), json!(["", "Ada", "Bea", "Mrs Zeller"]));
-    assert_eq!(column(&list["items"], "status"), json!(["no_contact", "to_ring", "has_chosen", "to_ring"]));
-    assert_eq!(list["items"][3]["phones"], json!(["+43 664 777", "+43 1 555 01"]));
+    assert_eq!(column(&list["items"], "name"), json!(["Ada", "Bea", "Mrs Zeller", ""]));
+    assert_eq!(column(&list["items"], "status"), json!(["to_ring", "has_chosen", "to_ring", "no_contact"]));
+    assert_eq!(list["items"][2]["phones"], json!(["+43 664 777", "+43 1 555 01"]));
     let outcomes =
         json!([{"outcome": "undecided", "orders": 2, "tickets": 2}, {"outcome": "credit", "orders": 1, "tickets": 1}]);
     assert_eq!(list["outcomes"], outcomes);

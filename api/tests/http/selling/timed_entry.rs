@@ -125,11 +125,12 @@ async fn an_unlisted_events_slots_are_listed_by_date_for_whoever_names_it() {
 }
 
 #[tokio::test]
-async fn a_reprint_is_admitted_by_its_number_but_a_ticket_that_was_passed_on_is_not() {
+async fn a_reissued_ticket_is_admitted_by_its_new_number_and_one_that_was_passed_on_not_by_its_old() {
     let node = Node::start().await;
     let door = Fixture::build(&node).await;
     let (reprinted, passed_on) = (sell(&node, &door, &["1-1"], "ada").await, sell(&node, &door, &["1-2"], "ben").await);
-    node.staff("POST", &format!("/api/v1/orders/{}/reissue", id(&reprinted)), &json!({})).await.expect(200);
+    let reissue = format!("/api/v1/orders/{}/reissue", id(&reprinted));
+    let reprinted = node.staff("POST", &reissue, &json!({})).await.expect(200);
     let transfer = format!("/api/v1/tickets/{}/transfer", id(&passed_on["tickets"][0]));
     node.staff("POST", &transfer, &json!({"name": "Cy"})).await.expect(200);
     assert_eq!(scan(&node, &door, &reprinted, None).await["verdict"], "admitted");

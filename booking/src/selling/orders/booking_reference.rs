@@ -5,6 +5,7 @@
 //! give access to nothing.
 
 use std::fmt::{self, Write};
+use std::num::NonZeroU16;
 use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
@@ -83,16 +84,16 @@ impl Order {
     pub fn number_with(&self, reference: BookingReference, ticket: &Ticket) -> TicketNumber {
         // New numbers count down from the first ticket's, because later tickets count up.
         let new = ticket.renumbered.zip(self.tickets.first()).map(|(nth, first)| {
-            TicketId(first.id.0 % u128::from(SUFFIX_COUNT) + u128::from(SUFFIX_COUNT) - u128::from(nth))
+            TicketId(first.id.0 % u128::from(SUFFIX_COUNT) + u128::from(SUFFIX_COUNT) - u128::from(nth.get()))
         });
         reference.ticket_number(new.unwrap_or(ticket.id))
     }
 
     /// Gives a ticket a number that nobody has seen, as far as the order has any left.
     pub(crate) fn renumber(&mut self, id: TicketId) {
-        let nth = self.tickets.iter().filter_map(|one| *one.renumbered).max().unwrap_or(0) + 1;
+        let nth = self.tickets.iter().filter_map(|one| *one.renumbered).max().map_or(0, NonZeroU16::get) + 1;
         if usize::from(nth) + limits::TICKETS_PER_ORDER_MAX <= SUFFIX_COUNT as usize {
-            self.tickets.iter_mut().filter(|one| one.id == id).for_each(|one| *one.renumbered = Some(nth));
+            self.tickets.iter_mut().filter(|one| one.id == id).for_each(|one| *one.renumbered = NonZeroU16::new(nth));
         }
     }
 }

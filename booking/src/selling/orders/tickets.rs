@@ -1,5 +1,7 @@
 //! Tickets: one for each place of a paid order. Their codes are signed in `api`, and they are printed in `documents`.
 
+use std::num::NonZeroU16;
+
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
@@ -62,7 +64,7 @@ pub struct Ticket {
     /// Present while the ticket waits to be sold again.
     pub resale: Added<Box<Resale>, 10>,
     /// Present once it has a new number. It counts such numbers in the order, from 1.
-    pub renumbered: Added<u16, 13>,
+    pub renumbered: Added<NonZeroU16, 13>,
 }
 
 impl Ticket {

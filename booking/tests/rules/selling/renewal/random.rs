@@ -313,7 +313,9 @@ impl Story {
                 .extend(claims.get(&right.id).cloned().unwrap_or_else(|| (0..DATES).flat_map(blocked_on).collect()));
             if let RightState::Kept(order) = right.state {
                 let order = theatre.office.latest(order);
-                for nth in (0..DATES).filter(|nth| self.date_state(*nth) != ShowtimeState::Cancelled) {
+                // A subscription that was bought instead has the dates that were on sale, like anybody's new one.
+                let is_renewal = order.season_seats()[0].right.is_some();
+                for nth in (0..DATES).filter(|nth| is_renewal && self.date_state(*nth) != ShowtimeState::Cancelled) {
                     let parts = order.parts.iter().filter(|part| part.showtime == date(theatre.season, nth));
                     let places = parts.map(|part| part.places.seats.len()).sum::<usize>() + blocked_on(nth).count();
                     assert_eq!(places, right.seats.len(), "{right:?} has renewed, and lacks a seat on date {nth}");
