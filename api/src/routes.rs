@@ -65,6 +65,7 @@ rows! {
     catalogue::price_defaults::read                          READ_CATALOGUE Read,
     catalogue::price_defaults::set                           CATALOGUE      Change,
     selling::widget::read                                    Public         Read,
+    selling::widget::programme                               Public         Read,
     selling::widget::sites::read                             READ_CATALOGUE Read,
     selling::widget::sites::replace                          CATALOGUE      Change,
     catalogue::example::read                                 READ_CATALOGUE Read,

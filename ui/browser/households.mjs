@@ -88,6 +88,7 @@ export const households = (demo) => ({
     const { owner, showtime, call, addPerformance, email, kaethe, read } = await houseWithKaethe(demo, 'Maple Hall');
     await call('POST', `/customers/${kaethe}/consents`, { channel: 'email', granted: false });
     const { id } = await call('POST', '/packages', {
+      pass: false,
       name: 'Thursdays',
       showtimes: [showtime, await addPerformance({ starts_at: '2099-02-01T19:00:00Z' })],
       prices: [{ tier: 'all', ticket_type: 'adult', price: { amount: 7_200, currency: 'EUR' } }],

@@ -16,7 +16,7 @@ async function subscription(house, name) {
     showtimes.push(await house.addPerformance({ starts_at: new Date(Date.now() + days * 86_400_000).toISOString() }));
   }
   const prices = [{ tier: 'all', ticket_type: 'adult', price: { amount: 7_200, currency: 'EUR' } }];
-  return (await house.call('POST', '/packages', { name, showtimes, prices })).id;
+  return (await house.call('POST', '/packages', { pass: false, name, showtimes, prices })).id;
 }
 
 export const lists = (demo) => ({

@@ -153,6 +153,7 @@ async function addLines(call, { event, showtime }) {
 
 async function addSubscription(call, { showtime, later }) {
   const { id: subscription } = await call('POST', '/packages', {
+    pass: false,
     name: 'Premierenabonnement Großes Haus, Donnerstag',
     showtimes: [showtime, later],
     prices: BANDS.flatMap((_, index) => [

@@ -411,7 +411,14 @@ export const memberships = (demo) => ({
     const { call, later, addDate, presale } = await withFriends(demo);
     const prices = [{ tier: 'stalls', price: { amount: 3_500, currency: 'EUR' } }];
     const showtimes = [later, await addDate('03-17')];
-    const season = await call('POST', '/packages', { name: 'Spring', showtimes, prices, state: 'on_sale', ...presale });
+    const season = await call('POST', '/packages', {
+      pass: false,
+      name: 'Spring',
+      showtimes,
+      prices,
+      state: 'on_sale',
+      ...presale,
+    });
     const page = await visitor(PHONE);
     await page.goto(`${demo.url}/subscriptions/${season.id}`);
     await page.getByRole('link', { name: 'Book in the presale' }).tap();

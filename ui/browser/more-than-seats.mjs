@@ -111,7 +111,13 @@ export const moreThanSeats = (demo) => ({
       await call('POST', '/vouchers', { code: 'TENTH', discount: { basis_points: 1_000 } });
       const showtimes = [await addDate('02-10'), await addDate('03-17')];
       const prices = [{ tier: 'stalls', price: euros(3_000) }];
-      const season = await call('POST', '/packages', { name: 'Spring', showtimes, prices, state: 'on_sale' });
+      const season = await call('POST', '/packages', {
+        pass: false,
+        name: 'Spring',
+        showtimes,
+        prices,
+        state: 'on_sale',
+      });
       await openBasket(
         page,
         demo,
@@ -229,7 +235,13 @@ export const moreThanSeats = (demo) => ({
     await call('PATCH', `/events/${event}`, { questions: [{ id: 'age', text: 'Age', per: 'ticket' }] });
     const showtimes = [await addDate('01-06'), await addDate('02-10')];
     const prices = [{ tier: 'stalls', price: euros(3_000) }];
-    const season = await call('POST', '/packages', { name: 'Spring', showtimes, prices, state: 'on_sale' });
+    const season = await call('POST', '/packages', {
+      pass: false,
+      name: 'Spring',
+      showtimes,
+      prices,
+      state: 'on_sale',
+    });
     const holds = [
       await call('POST', `/packages/${season.id}/holds`, { best_available: { quantity: 2 } }),
       await hold(2),

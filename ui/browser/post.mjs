@@ -21,7 +21,7 @@ async function addSubscription(house, name, days) {
   const showtimes = [];
   for (const day of days) showtimes.push(await house.addPerformance({ starts_at: inDays(day) }));
   const prices = [{ tier: 'all', ticket_type: 'adult', price: { amount: 9_000, currency: 'EUR' } }];
-  return house.call('POST', '/packages', { name, showtimes, prices });
+  return house.call('POST', '/packages', { pass: false, name, showtimes, prices });
 }
 
 /** A subscription of three performances, one of them postponed, whose renewal is ready to open. */

@@ -45,6 +45,7 @@ export async function theatre(demo, continuing, house = undefined) {
       { tier: 'back', price: euros(20) },
     ];
     return call('POST', '/packages', {
+      pass: false,
       name: `Tuesday Nights ${year}`,
       showtimes,
       prices,

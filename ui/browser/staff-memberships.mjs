@@ -238,6 +238,7 @@ export const staffMemberships = (demo) => ({
 
     const prices = [{ tier: 'all', price: { amount: 1_800, currency: 'EUR' } }];
     const { id } = await call('POST', '/packages', {
+      pass: false,
       name: 'Pair',
       showtimes: run,
       prices,

@@ -19,6 +19,7 @@ async function lastSeason(house) {
   const showtimes = [];
   for (const days of [20, 27, 380, 387]) showtimes.push(await house.addPerformance({ starts_at: inDays(days) }));
   const { id } = await house.call('POST', '/packages', {
+    pass: false,
     name: 'Thursdays 2030/31',
     showtimes: showtimes.slice(0, 2),
     prices: [{ tier: 'all', ticket_type: 'adult', price: { amount: 7_200, currency: 'EUR' } }],
@@ -41,6 +42,7 @@ export const staffRenewal = (demo) => ({
     const settings = { prefix: 'N-', footer: '', exemption_reason: 'Exempt', due_days: 14 };
     await call('PUT', '/invoice-settings', { seller, ...settings });
     const { id, organization } = await call('POST', '/packages', {
+      pass: false,
       name: 'Fridays',
       continuing: true,
       showtimes: [await addPerformance({ starts_at: inDays(380) }), await addPerformance({ starts_at: inDays(387) })],

@@ -75,6 +75,7 @@ export const staffSubscriptions = (demo) => ({
       const young = { tier: 'all', ticket_type: 'young', name: 'Under 30', price: { amount: 5_000, currency: 'EUR' } };
       const dates = first.evenings.map((evening) => evening.showtime);
       const own = await house.call('POST', '/packages', {
+        pass: false,
         name: 'Young',
         showtimes: dates,
         prices: [young],

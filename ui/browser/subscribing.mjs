@@ -42,6 +42,7 @@ async function theatre(demo) {
   const pit = places.slice(0, 2).map(({ id }) => id);
   await call('POST', '/blocks', { showtimes: [showtimes[1]], places: pit, reason: 'Orchestra pit' });
   await call('POST', '/packages', {
+    pass: false,
     name: 'Tuesday Nights',
     showtimes,
     prices: [

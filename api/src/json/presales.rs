@@ -1,4 +1,4 @@
-//! The presales of a showtime or a package.
+//! The presales of a showtime or a package, and whom a showtime is only for.
 
 use booking::State;
 use booking::ids::{PackageId, SchemeId, VoucherId};
@@ -63,5 +63,40 @@ impl PresaleJson {
             Ok(Presale { group, from_ms: json.from.0 })
         };
         all.iter().enumerate().map(presale).collect()
+    }
+}
+
+/// Exactly one of `scheme` and `package`.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = Holders)]
+pub(crate) struct HoldersJson {
+    /// The members of this scheme, and those who join it in the same order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    scheme: Option<SchemeId>,
+    /// The holders of this pass or subscription.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    package: Option<PackageId>,
+    /// Of the scheme or the package. Read only.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    name: Option<String>,
+}
+
+impl HoldersJson {
+    pub(crate) fn all(state: &State, groups: &[PresaleGroup]) -> Vec<Self> {
+        let presales: Vec<_> = groups.iter().map(|&group| Presale { group, from_ms: 0 }).collect();
+        let json = |PresaleJson { scheme, package, name, .. }| Self { scheme, package, name };
+        PresaleJson::all(state, &presales).into_iter().map(json).collect()
+    }
+
+    pub(crate) fn parse(all: &[Self]) -> Result<Vec<PresaleGroup>, Problem> {
+        let group = |(nth, json): (usize, &Self)| match (json.scheme, json.package) {
+            (Some(id), None) => Ok(PresaleGroup::Scheme(id)),
+            (None, Some(id)) => Ok(PresaleGroup::Package(id)),
+            _ => Err(Problem::malformed("body", &format!("/only_for/{nth}"), "expected either scheme or package")),
+        };
+        all.iter().enumerate().map(group).collect()
     }
 }

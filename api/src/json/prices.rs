@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use booking::catalogue::prices::steps::OpenPrice;
 use booking::catalogue::prices::{
     EarlyPrice, Fee, FeeAmount, Per, PriceDefaults, PriceTier, Prices, Tax, TaxKind, TicketType, vat,
 };
@@ -17,12 +18,20 @@ use crate::json::money::MoneyJson;
 use crate::json::public_price;
 use crate::json::time::Time;
 
-/// A price that is valid until a certain time.
+/// A price that ends at `until` or after a number of `tickets`, whichever comes first. It needs at least one of them.
+/// Those with only `until` follow each other. A ticket gets one with `tickets` if that is open and cheaper, so a hold can
+/// have two prices.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = EarlyPrice)]
 pub(crate) struct EarlyJson {
-    until: Time,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    until: Option<Time>,
+    /// How many tickets of this tier and type are sold at this price. Holds and unpaid orders count, and a ticket that
+    /// expires or is refunded can be sold at this price again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 1, maximum = 100_000)]
+    tickets: Option<u32>,
     price: MoneyJson,
 }
 
@@ -41,7 +50,7 @@ pub(crate) struct TypeJson {
     #[schema(max_length = 500)]
     description: Box<str>,
     price: MoneyJson,
-    /// Prices that apply for a limited time, earliest end first.
+    /// Prices that replace `price` for a time, earliest end first, or for a number of tickets.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 10)]
     early_prices: Vec<EarlyJson>,
@@ -57,6 +66,9 @@ pub(crate) struct TypeJson {
     /// Only visible to staff. Can be sold by staff, or with a voucher that unlocks it.
     #[serde(default)]
     hidden: bool,
+    /// Only staff can sell it, whatever a voucher or a membership unlocks. It is `hidden` too.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    desk_only: bool,
     /// The most tickets with this `id` at the showtime, in all tiers together. Give it the same in each tier. It counts
     /// holds, unpaid orders and valid tickets, and a hold beyond it gets the reason `quota-exceeded`. Lowering it takes
     /// no tickets away.
@@ -90,7 +102,7 @@ pub(crate) struct TierJson {
     /// Price per ticket, if there is only one ticket type.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     price: Option<MoneyJson>,
-    /// Prices that replace `price` for a limited time, earliest end first.
+    /// Prices that replace `price` for a time, earliest end first, or for a number of tickets.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 10)]
     early_prices: Vec<EarlyJson>,
@@ -203,12 +215,21 @@ fn both() -> Vec<TaxedJson> {
 }
 
 fn early_json(ticket_type: &TicketType, currency: Currency) -> Vec<EarlyJson> {
-    let one = |e: &EarlyPrice| EarlyJson { until: Time(e.until_ms), price: MoneyJson::new(e.price, currency) };
+    let one = |e: &EarlyPrice| EarlyJson {
+        until: (e.until_ms < u64::MAX).then_some(Time(e.until_ms)),
+        tickets: *e.tickets,
+        price: MoneyJson::new(e.price, currency),
+    };
     ticket_type.early.iter().map(one).collect()
 }
 
 fn parse_early_prices(json: Vec<EarlyJson>) -> Vec<EarlyPrice> {
-    json.into_iter().map(|e| EarlyPrice { until_ms: e.until.0, price: e.price.amount }).collect()
+    let one = |e: EarlyJson| EarlyPrice {
+        until_ms: e.until.map_or(u64::MAX, |until| until.0),
+        price: e.price.amount,
+        tickets: Added(e.tickets),
+    };
+    json.into_iter().map(one).collect()
 }
 
 impl TypeJson {
@@ -222,6 +243,7 @@ impl TypeJson {
             min_per_order: ticket_type.min_per_order,
             max_per_order: ticket_type.max_per_order,
             hidden: ticket_type.hidden,
+            desk_only: ticket_type.desk_only.is_some(),
             quota: *ticket_type.quota,
             companion: ticket_type.companion.is_some(),
         }
@@ -236,7 +258,8 @@ impl TypeJson {
             early: parse_early_prices(self.early_prices),
             min_per_order: self.min_per_order,
             max_per_order: self.max_per_order,
-            hidden: self.hidden,
+            hidden: self.hidden || self.desk_only,
+            desk_only: Added(self.desk_only.then_some(())),
             quota: Added(self.quota),
             companion: Added(self.companion.then_some(())),
         }
@@ -328,6 +351,10 @@ pub(crate) fn parse_prices(
                 return Err(invalid_field("a tier has either a price or ticket_types", format!("/price_tiers/{nth}")));
             }
         };
+        if types.iter().flat_map(|one| &one.early).any(|early| early.until_ms == u64::MAX && early.tickets.is_none()) {
+            let problem = invalid_field("an early price needs until, tickets or both", format!("/price_tiers/{nth}"));
+            return Err(problem.with_reason("early-price-without-end"));
+        }
         let fees = t.fees.map_or(0, |m| m.amount);
         Ok(PriceTier { id: t.id, name: t.name, fees, categories: t.categories, types })
     };
@@ -416,6 +443,22 @@ pub(crate) struct TicketPriceJson {
     /// What is left of the quota; absent without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     left: Option<u32>,
+    /// While `price` is an early price: that and the prices of the tickets after it, in their order.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    steps: Vec<StepJson>,
+}
+
+/// A price that is open now.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = PriceStep)]
+struct StepJson {
+    total: MoneyJson,
+    further: MoneyJson,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    until: Option<Time>,
+    /// How many tickets are left at this price; absent for the last.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    left: Option<u32>,
 }
 
 /// Current ticket prices in a tier.
@@ -439,9 +482,14 @@ pub(crate) struct TierPricesJson {
 }
 
 /// The lowest and highest current price in a tier, including fees and taxes.
-pub(crate) fn range(details: &ShowtimeDetails, tier: u16, now_ms: u64) -> (Option<MoneyJson>, Option<MoneyJson>) {
-    let range = details.prices.cost_range(tier, now_ms);
-    let money = |amount| MoneyJson::new(amount, details.currency);
+pub(crate) fn range(
+    state: &State,
+    showtime: &Showtime,
+    tier: u16,
+    now_ms: u64,
+) -> (Option<MoneyJson>, Option<MoneyJson>) {
+    let range = public_price::range(state, showtime, tier, now_ms);
+    let money = |amount| MoneyJson::new(amount, showtime.details.currency);
     (range.map(|(from, _)| money(from)), range.map(|(_, to)| money(to)))
 }
 
@@ -455,14 +503,26 @@ pub(crate) fn current_prices(
     let details = &showtime.details;
     let money = |amount| MoneyJson::new(amount, details.currency);
     let tier = |(index, tier): (u16, &PriceTier)| {
-        let (from, to) = range(details, index, now_ms);
+        let (from, to) = range(state, showtime, index, now_ms);
         let offered = (0_u16..).zip(&tier.types).filter(|(_, ticket_type)| is_visible(tier, ticket_type));
-        let price = |(nth, ticket_type): (u16, &TicketType)| TicketPriceJson {
-            ticket_type: (!ticket_type.id.is_empty()).then(|| ticket_type.id.clone()),
-            price: money(ticket_type.price_at(now_ms)),
-            total: money(details.prices.single_ticket_cost(index, nth, now_ms).unwrap_or_default()),
-            further: money(details.prices.additional_ticket_cost(index, nth, now_ms).unwrap_or_default()),
-            left: ticket_type.quota.and_then(|_| state.quota_left(showtime, &ticket_type.id)),
+        let price = |(nth, ticket_type): (u16, &TicketType)| {
+            let cost = |price, is_additional| money(details.prices.ticket_cost(index, nth, price, is_additional));
+            let open = state.open_prices(showtime, index, ticket_type, now_ms);
+            let price = open.first().map_or(ticket_type.price, |first| first.price);
+            let step = |one: &OpenPrice| StepJson {
+                total: cost(one.price, false),
+                further: cost(one.price, true),
+                until: one.until_ms.map(Time),
+                left: one.tickets_left,
+            };
+            TicketPriceJson {
+                ticket_type: (!ticket_type.id.is_empty()).then(|| ticket_type.id.clone()),
+                price: money(price),
+                total: cost(price, false),
+                further: cost(price, true),
+                left: ticket_type.quota.and_then(|_| state.quota_left(showtime, &ticket_type.id)),
+                steps: open.iter().filter(|_| price != ticket_type.price).map(step).collect(),
+            }
         };
         let cheapest = public_price::cheapest(state, showtime, index, now_ms).filter(|_| tier.types.len() > 1);
         let suggested = cheapest.map(|(ticket_type, _)| ticket_type.id.clone());
@@ -480,8 +540,10 @@ pub(crate) fn etag_variant(details: &ShowtimeDetails, staff: bool, now_ms: u64) 
     (hides || ended > 0).then(|| format!("{ended}{}", if hides { "p" } else { "" }))
 }
 
-/// The part of a showtime's entity tag that covers what is left of its quotas.
+/// The part of a showtime's entity tag that covers what is left of its quotas and early prices.
 pub(crate) fn quotas_etag_variant(prices: &[TierPricesJson]) -> Option<String> {
-    let left = prices.iter().flat_map(|tier| &tier.ticket_types).filter_map(|price| price.left);
+    let types = prices.iter().flat_map(|tier| &tier.ticket_types);
+    let left =
+        types.flat_map(|price| price.left.into_iter().chain(price.steps.iter().map(|step| step.left.unwrap_or(0))));
     left.map(|left| format!("t{left}")).reduce(|all, next| all + &next)
 }

@@ -107,7 +107,7 @@ pub(crate) async fn read(
     let now_ms = app.now_ms();
     let tiers = (0_u16..).zip(&showtime.details.prices.tiers).map(|(i, tier)| {
         let counts = tier_counts(showtime, inventory, i);
-        let (from, to) = prices::range(&showtime.details, i, now_ms);
+        let (from, to) = prices::range(&state, showtime, i, now_ms);
         TierJson { id: &tier.id, name: &tier.name, counts: CountsJson::new(&counts), from, to }
     });
     let sections = plan.sections.iter().zip(inventory.by_section());

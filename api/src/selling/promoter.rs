@@ -40,6 +40,67 @@ struct FiguresJson {
     at: Time,
     /// By their start, without drafts.
     showtimes: Vec<ShowtimeFiguresJson>,
+    /// One for each currency in which anything was sold.
+    statements: Vec<StatementJson>,
+}
+
+/// From what buyers paid to what the tickets brought in. `takings` is `sold` less `refunded`, and `net` is `takings`
+/// less `fees`, `extras` and `taxes`.
+#[derive(Serialize, ToSchema)]
+#[schema(as = EventStatement)]
+struct StatementJson {
+    /// Their `amount`s add up to `net` and `taxes`. Each date of a pass counts as a ticket, at its share of the price.
+    ticket_types: Vec<TypeFiguresJson>,
+    /// With the differences of exchanges.
+    sold: MoneyJson,
+    /// With invoices that were written off.
+    refunded: MoneyJson,
+    takings: MoneyJson,
+    /// The house's fees. Like `extras`, they are net of refunds and include their own taxes.
+    fees: MoneyJson,
+    extras: MoneyJson,
+    /// VAT and other taxes on the tickets.
+    taxes: MoneyJson,
+    net: MoneyJson,
+}
+
+#[derive(Serialize, ToSchema)]
+#[schema(as = TicketTypeFigures)]
+struct TypeFiguresJson {
+    /// Absent for tiers that have only one price.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    name: Option<Box<str>>,
+    /// Those that cost something, with those that exchanges brought and took. Refunded ones are included.
+    paid: i64,
+    free: i64,
+    refunded: i64,
+    /// Net of refunds, with taxes and without fees.
+    amount: MoneyJson,
+}
+
+impl StatementJson {
+    fn new((currency, Section { rows, total, .. }): (Currency, Section)) -> Self {
+        let money = |amount| MoneyJson::new(amount, currency);
+        let row = |(key, figures): (RowKey, Figures)| TypeFiguresJson {
+            name: if let RowKey::Name(name) = key { Some(name) } else { None },
+            paid: figures.tickets - figures.free + figures.exchanged_in - figures.exchanged_out,
+            free: figures.free,
+            refunded: figures.returned,
+            amount: money(figures.ticket_takings()),
+        };
+        let has_tickets = |row: &TypeFiguresJson| [row.paid, row.free, row.refunded, row.amount.amount] != [0; 4];
+        Self {
+            ticket_types: rows.into_iter().map(row).filter(has_tickets).collect(),
+            sold: money(total.sold + total.exchanged),
+            refunded: money(total.refunded + total.written_off),
+            takings: money(total.takings()),
+            fees: money(total.fees),
+            extras: money(total.extras),
+            taxes: money(total.ticket_taxes),
+            net: money(total.ticket_takings() - total.ticket_taxes),
+        }
+    }
 }
 
 #[derive(Serialize, ToSchema)]
@@ -134,19 +195,24 @@ fn showtime_figures(
     })
 }
 
-fn event_figures(state: &State, event: &Event) -> Vec<ShowtimeFiguresJson> {
-    let report = state.report(&ReportSpec {
+fn report(state: &State, event: &Event, group_by: GroupBy) -> BTreeMap<Currency, Section> {
+    state.report(&ReportSpec {
         organization: event.organization,
         index: u64::MAX,
         time_ms: 0..u64::MAX,
-        group_by: GroupBy::Showtime,
+        group_by,
         showtimes: Some(&|id| state.showtime(id).is_some_and(|showtime| showtime.event == event.id)),
         start_of_day: &|at_ms| at_ms,
-    });
+    })
+}
+
+fn event_figures(state: &State, event: &Event) -> (Vec<ShowtimeFiguresJson>, Vec<StatementJson>) {
+    let statements = report(state, event, GroupBy::TicketType).into_iter().map(StatementJson::new).collect();
+    let report = report(state, event, GroupBy::Showtime);
     let showtimes = state.showtimes_of(event.id).filter_map(|showtime| showtime_figures(state, showtime, &report));
     let mut showtimes: Vec<_> = showtimes.collect();
     showtimes.sort_by_key(|showtime| showtime.starts_at.0);
-    showtimes
+    (showtimes, statements)
 }
 
 #[utoipa::path(get, path = "/api/v1/event-figures", tag = "Desk and books", summary = "Get an event's figures by its link",
@@ -161,6 +227,6 @@ pub(crate) async fn figures(AxumState(app): AxumState<App>, request: ReadRequest
     let event = event_of(&app, &state, &token).ok_or_else(gone)?.clone();
     let organization_name = state.organization(event.organization).ok_or_else(gone)?.name.to_string();
     let title = event.details.title.to_string();
-    let showtimes = app.finance.report_pool.run(move || event_figures(&state, &event)).await?;
-    Ok(ApiResponse::ok(&FiguresJson { title, organization_name, at, showtimes })?.at_index(index))
+    let (showtimes, statements) = app.finance.report_pool.run(move || event_figures(&state, &event)).await?;
+    Ok(ApiResponse::ok(&FiguresJson { title, organization_name, at, showtimes, statements })?.at_index(index))
 }

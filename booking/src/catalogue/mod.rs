@@ -29,7 +29,7 @@ use crate::finance::refunds::showtime::RefundProgress;
 use crate::ids::{EventId, OrganizationId, PlanId, ShowtimeId};
 use crate::messages::showtime::NotificationProgress;
 use crate::selling::exchanges::ExchangeRule;
-use crate::selling::presales::Presale;
+use crate::selling::presales::{Presale, PresaleGroup};
 use crate::store::quota::QuotaCounter;
 use crate::store::table::{Table, owner};
 use crate::{Added, limits};
@@ -212,11 +212,17 @@ pub struct ShowtimeDetails {
     pub reason: Box<str>,
     /// Never an empty list.
     pub presales: Added<Arc<[Presale]>, 11>,
+    /// The only people who can book it, apart from staff. Never an empty list.
+    pub only_for: Added<Arc<[PresaleGroup]>, 13>,
 }
 
 impl ShowtimeDetails {
     pub fn presales(&self) -> &[Presale] {
         self.presales.as_deref().unwrap_or_default()
+    }
+
+    pub fn only_for(&self) -> &[PresaleGroup] {
+        self.only_for.as_deref().unwrap_or_default()
     }
 
     pub fn first_presale_ms(&self) -> Option<u64> {

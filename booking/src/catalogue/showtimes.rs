@@ -20,6 +20,7 @@ use crate::messages::mailings::timetable;
 use crate::messages::showtime::NotificationProgress;
 use crate::messages::{self, sale_alerts};
 use crate::operations::archive::ArchiveKey;
+use crate::selling::holders;
 use crate::selling::inventory::PlaceState;
 use crate::selling::packages::renewal::recovering;
 use crate::selling::waitlist::joining;
@@ -147,6 +148,7 @@ impl ValidatedShowtime {
         };
         check(state, details)?;
         presales::check(state, owner, details.presales(), &[], details.on_sale_from_ms)?;
+        holders::check_groups(state, owner, details.only_for(), &[])?;
         let tier_of_category = check_prices(&details.prices, &plan)?;
         let details = ShowtimeDetails { plan: plan.id, ..details.clone() };
         Ok(Self { details, plan, new_plan, tier_of_category })
@@ -288,6 +290,7 @@ pub(super) fn check_update(
         showtime.details.presales(),
         details.on_sale_from_ms,
     )?;
+    holders::check_groups(state, showtime.organization, details.only_for(), showtime.details.only_for())?;
     let tier_of_category = check_prices(&details.prices, &plan)?;
     if was == ShowtimeState::Cancelled && details.state != ShowtimeState::Cancelled {
         if !may_reinstate {

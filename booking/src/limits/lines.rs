@@ -15,6 +15,8 @@ pub const ADDITIONS_PER_ORDER_MAX: usize = 200;
 pub const SCHEMES_MAX: usize = 100;
 pub const SCHEME_TICKET_TYPES_MAX: usize = 50;
 pub const MEMBERSHIP_MONTHS_MAX: u16 = 1_200;
+/// The most tickets of a visit card.
+pub const VISITS_MAX: u32 = 10_000;
 /// Of one showtime or package.
 pub const PRESALES_MAX: usize = 20;
 /// How long before its end a member is reminded, unless that is more than a quarter of the period.

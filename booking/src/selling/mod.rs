@@ -29,6 +29,7 @@ pub mod calls;
 pub mod door;
 pub mod exchanges;
 pub mod extras;
+pub mod holders;
 pub mod holds;
 pub mod imports;
 pub mod inventory;

@@ -24,6 +24,32 @@ pub enum PresaleGroup {
     Package(PackageId),
 }
 
+impl PresaleGroup {
+    pub(super) fn check_owner(self, state: &State, organization: OrganizationId) -> Result<(), Rejection> {
+        let (owner, resource) = match self {
+            Self::Voucher(id) => (state.voucher(id).map(|one| one.organization), Resource::Voucher),
+            Self::Scheme(id) => (state.scheme(id).map(|one| one.organization), Resource::Scheme),
+            Self::Package(id) => (state.package(id).map(|one| one.organization), Resource::Package),
+        };
+        if owner == Some(organization) { Ok(()) } else { Err(Rejection::NotFound(resource)) }
+    }
+
+    /// How many people in the group somebody stands for: one as a member, or one for each season ticket.
+    pub(super) fn people(self, state: &State, who: Beneficiary, now_ms: u64) -> usize {
+        match self {
+            Self::Voucher(_) => 0,
+            Self::Scheme(scheme) => {
+                let mut own = who.customer.into_iter().flat_map(|id| state.running_memberships(id, now_ms));
+                usize::from(who.joining == Some(scheme) || own.any(|membership| membership.scheme == scheme))
+            }
+            Self::Package(package) => {
+                let own = who.customer.into_iter().flat_map(|id| state.season_tickets_of_customer(id));
+                own.filter(|one| one.seat.package == package && state.counts_as_subscriber(one, now_ms)).count()
+            }
+        }
+    }
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Presale {
     pub group: PresaleGroup,
@@ -44,14 +70,8 @@ pub(crate) fn check(
         return Err(Violation::PresaleTwice.into());
     }
     for presale in presales.iter().filter(|presale| !before.contains(presale)) {
-        let (owner, resource) = match presale.group {
-            PresaleGroup::Voucher(id) => (state.voucher(id).map(|one| one.organization), Resource::Voucher),
-            PresaleGroup::Scheme(id) => (state.scheme(id).map(|one| one.organization), Resource::Scheme),
-            PresaleGroup::Package(id) => (state.package(id).map(|one| one.organization), Resource::Package),
-        };
-        if owner != Some(organization) {
-            return Err(Rejection::NotFound(resource));
-        } else if on_sale_from_ms.is_none_or(|general_ms| general_ms <= presale.from_ms) {
+        presale.group.check_owner(state, organization)?;
+        if on_sale_from_ms.is_none_or(|general_ms| general_ms <= presale.from_ms) {
             return Err(Violation::PresaleNotEarlier.into());
         }
     }
@@ -65,17 +85,7 @@ pub fn for_code(presales: &[Presale], voucher: VoucherId) -> Option<u64> {
 
 /// When the earliest presale opens for somebody as a member or a subscriber.
 pub fn for_beneficiary(state: &State, presales: &[Presale], who: Beneficiary, now_ms: u64) -> Option<u64> {
-    let belongs = |presale: &&Presale| match presale.group {
-        PresaleGroup::Voucher(_) => false,
-        PresaleGroup::Scheme(scheme) => {
-            let mut own = who.customer.into_iter().flat_map(|id| state.running_memberships(id, now_ms));
-            who.joining == Some(scheme) || own.any(|membership| membership.scheme == scheme)
-        }
-        PresaleGroup::Package(package) => {
-            let mut own = who.customer.into_iter().flat_map(|id| state.season_tickets_of_customer(id));
-            own.any(|one| one.seat.package == package && state.counts_as_subscriber(one, now_ms))
-        }
-    };
+    let belongs = |presale: &&Presale| presale.group.people(state, who, now_ms) > 0;
     presales.iter().filter(belongs).map(|presale| presale.from_ms).min()
 }
 

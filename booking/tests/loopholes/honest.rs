@@ -4,7 +4,9 @@
 use itertools::Itertools as _;
 
 use crate::holdings::{HeldOrder, HeldTicket, Holdings, Place, Status};
-use crate::houses::{Feature, House, Kind, MEMBERSHIP_PRICE, ORDER_FEE_PERCENT, PAIR_PRICE, Perk, SHARE, TICKET_FEE};
+use crate::houses::{
+    Feature, House, Kind, MEMBERSHIP_PRICE, ORDER_FEE_PERCENT, PAIR_PRICE, Perk, SHARE, STEP_PRICE, TICKET_FEE,
+};
 
 fn count(tickets: &[Kind], kind: Kind) -> usize {
     tickets.iter().filter(|one| **one == kind).count()
@@ -27,7 +29,7 @@ fn price_of_date(tickets: &[Kind], perk: Option<Perk>) -> Result<i64, &'static s
     let saved = match perk {
         Some(Perk::FreeCompanion) => (0..tickets.len()).map(|nth| saved_by_companion(tickets, nth)).max(),
         Some(Perk::HalfPrice) => tickets.iter().map(|one| one.price() / 2).max(),
-        Some(Perk::ClubTickets) | None => None,
+        Some(Perk::ClubTickets | Perk::OneVisit) | None => None,
     };
     Ok(tickets.iter().map(|one| one.price()).sum::<i64>() - saved.unwrap_or(0))
 }
@@ -50,6 +52,9 @@ impl Pricing<'_> {
         let on_date = |date| places.iter().filter(|one| one.date == date).map(|one| one.kind).collect_vec();
         let mut price: i64 =
             (0..self.house.dates).map(|date| price_of_date(&on_date(date), perk)).sum::<Result<_, _>>()?;
+        if perk == Some(Perk::OneVisit) {
+            price -= places.iter().map(|one| one.kind.price() / 2).max().unwrap_or(0);
+        }
         if self.house.has(Feature::PairCode) {
             price = price.min(PAIR_PRICE);
         }
@@ -110,7 +115,15 @@ impl Pricing<'_> {
             self.holdings.orders.iter().filter(|order| order.has_changed && self.exceptions == Exceptions::All);
         let with_code = changed.flat_map(|order| &order.tickets).filter(|ticket| ticket.has_code && ticket.total > 0);
         let shares: i64 = with_code.map(|ticket| ticket.place.kind.price() - ticket.total).sum();
-        Ok(self.address(0)? + self.address(1)? - shares)
+        Ok(self.address(0)? + self.address(1)? - shares - self.saved_by_steps())
+    }
+
+    /// Both addresses share each date's step.
+    fn saved_by_steps(&self) -> i64 {
+        let tickets = self.holdings.orders.iter().flat_map(|order| &order.tickets).filter(|ticket| ticket.admits());
+        let at_back = tickets.map(|ticket| ticket.place).filter(|place| place.kind == Kind::Back);
+        let dates = at_back.unique_by(|place| place.date).filter(|_| self.house.has(Feature::Step));
+        dates.map(|place| place.kind.price() - STEP_PRICE).sum()
     }
 }
 

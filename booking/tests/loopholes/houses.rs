@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use booking::catalogue::plans::attribute::WHEELCHAIR;
 use booking::catalogue::prices::calculation::Discount;
-use booking::catalogue::prices::{Fee, FeeAmount, Per, TicketType};
+use booking::catalogue::prices::{EarlyPrice, Fee, FeeAmount, Per, TicketType};
 use booking::command::{
     CreatePackage, CreateShowtime, CreateVouchers, DeskPaymentInput, NewGift, SellGift, SetGiftShop, SetInvoicing,
     SetScheme, TenderInput, UpdateEvent, UpdateShowtime,
@@ -40,6 +40,8 @@ pub(crate) const ORDER_FEE_PERCENT: i64 = 10;
 pub(crate) const MEMBERSHIP_PRICE: i64 = 1_000;
 /// What a subscription's seat at the back costs on each date.
 pub(crate) const SHARE: i64 = 3_000;
+/// What the first seat at the back of each date costs in a house with a step.
+pub(crate) const STEP_PRICE: i64 = 2_500;
 const FRONT_SEATS: u32 = 6;
 const SPACES: u32 = 4;
 
@@ -99,6 +101,8 @@ pub(crate) enum Perk {
     FreeCompanion,
     HalfPrice,
     ClubTickets,
+    /// Half price for one ticket in all.
+    OneVisit,
 }
 
 /// What a house has beside single tickets, which can always be refunded and exchanged.
@@ -117,6 +121,8 @@ pub(crate) enum Feature {
     Fees,
     /// Gift vouchers are sold and taken, and refunds can be credit.
     Credit,
+    /// One seat at the back costs `STEP_PRICE`.
+    Step,
 }
 
 pub(crate) struct House {
@@ -174,6 +180,9 @@ pub(crate) const PAIRS: House =
 pub(crate) const FEES: House = House { name: "fees", dates: 1, features: &[Feature::Fees], ..USUAL };
 pub(crate) const CREDIT: House =
     House { name: "credit", dates: 1, features: &[Feature::Credit], tickets_max: 1, orders_max: 3, ..USUAL };
+pub(crate) const STEP: House = House { name: "step", features: &[Feature::Step], ..USUAL };
+pub(crate) const VISIT_CARD: House =
+    House { name: "visit card", kinds: &[Back], features: &[Feature::Membership(Perk::OneVisit)], ..USUAL };
 pub(crate) const EVERYTHING: House = House {
     name: "everything",
     features: &[Feature::Season, Feature::Membership(Perk::HalfPrice), Feature::Choice, Feature::Fees, Feature::Credit],
@@ -191,7 +200,8 @@ fn euros(amount: i64) -> Money {
 
 fn scheme(perk: Perk) -> SetScheme {
     let benefits = Benefits {
-        discount: (perk == Perk::HalfPrice).then_some(Discount::Share(5_000)),
+        discount: matches!(perk, Perk::HalfPrice | Perk::OneVisit).then_some(Discount::Share(5_000)),
+        tickets_in_all: Added((perk == Perk::OneVisit).then_some(1)),
         ticket_types: Vec::from_iter((perk == Perk::ClubTickets).then(|| Club.ticket_type())),
         has_free_companion: perk == Perk::FreeCompanion,
         tickets_per_showtime: 1,
@@ -318,7 +328,9 @@ impl House {
         let back = RowSpec { label: "B", seats: SPACES + self.back_seats, category: "back", special: &spaces, ..front };
         let plan = fixture::plan(PLAN, SHOP, VenueId(1), &[front, back], &[]);
         fixture.must(Command::ImportPlan(plan.clone().into()));
+        let step = EarlyPrice { until_ms: u64::MAX, price: STEP_PRICE, tickets: Added(Some(1)) };
         let ticket_type = |kind: Kind| TicketType {
+            early: Vec::from_iter((kind == Back && self.has(Feature::Step)).then_some(step)),
             id: kind.ticket_type(),
             name: kind.ticket_type(),
             hidden: kind == Club,

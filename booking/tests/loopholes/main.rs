@@ -156,6 +156,16 @@ fn an_exchange_saves_only_the_fee_per_order_on_its_difference() {
 }
 
 #[test]
+fn a_price_step_is_not_sold_twice() {
+    assert_eq!(assert_none(&houses::STEP, 4).largest_gain, 0);
+}
+
+#[test]
+fn a_visit_is_not_used_twice() {
+    assert_eq!(assert_none(&houses::VISIT_CARD, 4).largest_gain, 0);
+}
+
+#[test]
 fn no_credit_becomes_cash() {
     assert_eq!(assert_none(&houses::CREDIT, 4).largest_gain, 0);
 }

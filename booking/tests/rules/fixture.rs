@@ -213,6 +213,7 @@ pub(crate) fn showtime_details(plan: &Plan) -> ShowtimeDetails {
         orphan_rule: OrphanRule::Off,
         orphan_rule_until_percent: 90,
         presales: Added(None),
+        only_for: Added(None),
         currency: "EUR".parse().unwrap(),
         prices: Arc::new(Prices { tiers: tiers.collect(), fees: Vec::new(), taxes: Vec::new() }),
         state: ShowtimeState::OnSale,
@@ -407,6 +408,7 @@ pub(crate) fn package_details(showtimes: Vec<ShowtimeId>) -> PackageDetails {
         exchanges: None,
         allows_resale: true,
         presales: Vec::new(),
+        is_pass: Added(None),
         is_continuing: false,
     }
 }

@@ -276,6 +276,7 @@ pub(crate) fn showtime(plan: PlanId, days: u64) -> ShowtimeDetails {
         orphan_rule: OrphanRule::Off,
         orphan_rule_until_percent: 90,
         presales: Added(None),
+        only_for: Added(None),
         currency: "EUR".parse::<Currency>().unwrap(),
         prices: prices(2_000),
         state: ShowtimeState::OnSale,

@@ -89,6 +89,7 @@ fn showtime() -> ShowtimeDetails {
         orphan_rule: OrphanRule::Off,
         orphan_rule_until_percent: 90,
         presales: Added(None),
+        only_for: Added(None),
         currency: "EUR".parse().unwrap(),
         prices: Arc::new(Prices {
             tiers: vec![PriceTier {

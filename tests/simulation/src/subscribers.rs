@@ -73,6 +73,7 @@ impl SubscriberClient {
             exchanges: None,
             allows_resale: true,
             presales: Vec::new(),
+            is_pass: Added(None),
             is_continuing: false,
         };
         self.submit(Command::CreatePackage(CreatePackage { id: PACKAGE, organization: SHOP, details }.into())).await

@@ -180,6 +180,7 @@ const CASES = {
       const showtimes = [showtime, await addDate(20, euros(20))];
       const prices = [{ tier: 'stalls', price: euros(30) }];
       const { id } = await call('POST', '/packages', {
+        pass: false,
         name: 'Both',
         showtimes,
         prices,

@@ -75,7 +75,8 @@ pub(super) fn content(
         (own.card.subject, own.card.text, own.card.button, String::new())
     };
     let card = [customer.details.name.to_string(), fill(own.number, &values), fill(own.valid_until, &values)];
-    let details = card.into_iter().filter(|line| !line.is_empty()).chain(benefit_lines(
+    let visits = membership.visits.map(|visits| fill(own.visits, &[("n", &visits.to_string())]));
+    let details = card.into_iter().filter(|line| !line.is_empty()).chain(visits).chain(benefit_lines(
         &scheme.details.benefits,
         texts,
         formatter,

@@ -24,12 +24,18 @@ impl OrderContext<'_> {
         by_package.collect()
     }
 
+    pub(super) fn has_only_passes(&self) -> bool {
+        self.order.season_seats().iter().all(|seat| self.state.is_pass(seat.package))
+    }
+
     pub(super) fn card_stub(&self, seat: &SeasonSeat) -> Stub {
         let (label, reference) = self.booking_reference();
+        let texts = &self.formatter.texts.card;
         let lines = [
             self.state.package_name(seat.package),
+            self.state.named_on_pass(&self.order, seat).unwrap_or_default(),
             self.translated(&seat.ticket_type.1),
-            self.formatter.texts.card.every_date,
+            if self.state.is_pass(seat.package) { texts.pass_every_date } else { texts.every_date },
         ];
         Stub {
             place: self.formatter.format_season_seat(&self.order, &self.showtimes, seat),
@@ -69,7 +75,13 @@ impl OrderContext<'_> {
                 ],
             )
         });
-        let contract = if seats.iter().any(|seat| seat.is_continuing) { texts.continuing } else { texts.no_refund };
+        let contract = if seats.iter().any(|seat| seat.is_continuing) {
+            texts.continuing
+        } else if package.details.is_pass.is_some() {
+            texts.no_pass_refund
+        } else {
+            texts.no_refund
+        };
         let can_return = package.details.allows_resale && seats.iter().any(|seat| self.order.returns_left(seat.id) > 0);
         let others = [Some(texts.pass_on), can_return.then_some(texts.give_back), Some(contract)];
         exchanges.into_iter().chain(others.into_iter().flatten().map(str::to_owned)).collect()
@@ -114,7 +126,8 @@ impl OrderContext<'_> {
         let singles = self.order.tickets.iter().filter(|ticket| is_single(ticket) && is_buyers(ticket));
         content.tickets = self.enclose_all(cards.chain(singles.map(|ticket| Printable::Ticket(ticket.id))).collect());
         let restored = self.order.was_restored().then_some(self.texts.ticket.restored);
-        let notes = restored.into_iter().chain([self.texts.season.one_card, &content.tickets.note]);
+        let one_code = if self.has_only_passes() { self.texts.season.one_pass } else { self.texts.season.one_card };
+        let notes = restored.into_iter().chain([one_code, &content.tickets.note]);
         content.tickets.note = notes.collect::<Vec<_>>().join(" ");
 
         content.cards = packages.iter().map(|(package, seats)| self.package_card(package, seats)).collect();

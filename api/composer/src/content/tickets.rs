@@ -151,6 +151,7 @@ impl OrderContext<'_> {
         for reduction in &receipt.reductions {
             let name = match (reduction.reason, &reduction.code) {
                 (_, Some(code)) => fill(texts.promo_code, &[("code", code)]),
+                (Reason::Package, _) if self.has_only_passes() => texts.pass_saving.to_owned(),
                 (Reason::Package, _) => texts.package_saving.to_owned(),
                 (Reason::Member(scheme), _) => {
                     fill(self.texts.membership.saving, &[("scheme", self.translated(self.state.scheme_name(scheme)))])

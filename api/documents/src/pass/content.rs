@@ -38,6 +38,7 @@ pub struct PassContent {
 /// What keeps a card in view for its whole season, even if no update reaches it.
 pub struct PassSeason {
     pub id: PackageId,
+    pub is_pass: bool,
     pub name: String,
     /// The start of each date that takes place, in ISO 8601 with the local offset.
     pub starts: Vec<String>,
@@ -53,6 +54,7 @@ impl PassSeason {
         let last = dates().next_back().filter(|_| !is_open_ended);
         Self {
             id: card.seat.package,
+            is_pass: state.is_pass(card.seat.package),
             name: state.package_name(card.seat.package).to_owned(),
             starts: dates().map(|date| time::format_local(date.starts_at_ms, &date.zone)).collect(),
             ends_at: last.map(|date| time::format_local(date.starts_at_ms + 3 * DAY_MS, &date.zone)),

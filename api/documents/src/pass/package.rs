@@ -56,7 +56,9 @@ fn fields(content: &PassContent) -> Value {
     // Repeat the notice on the back, because the front truncates long texts.
     back.extend(content.notice.map(|notice| field("notice", formatter.texts.wallet.notice, notice)));
     back.push(field("number", formatter.texts.ticket_number, &content.ticket_number.to_string()));
-    let header = content.package.iter().map(|season| field("package", formatter.texts.card.heading, &season.name));
+    let card = &formatter.texts.card;
+    let heading = |is_pass| if is_pass { card.pass_heading } else { card.heading };
+    let header = content.package.iter().map(|season| field("package", heading(season.is_pass), &season.name));
     without_nulls(json!({
         "headerFields": content.package.as_ref().map(|_| header.collect::<Vec<_>>()),
         "primaryFields": [field("event", &content.venue, showtime_view.title())],

@@ -82,18 +82,21 @@ impl PrintedTicket {
         let (texts, organization) = (formatter.texts, state.organization(order.organization)?);
         let venue = &state.venue(seat.venue)?.details;
         let evenings = formatter.format_evenings(state, order, views, &[seat]).into_iter().map(Block::Date);
-        let kind = if seat.ticket_type.1.is_empty() { &seat.tier.1 } else { &seat.ticket_type.1 };
+        let is_pass = state.is_pass(seat.package);
+        // A pass's tier is that of the day tickets, and is often named so.
+        let tier = if is_pass { state.package_name(seat.package) } else { &seat.tier.1 };
+        let kind = if seat.ticket_type.1.is_empty() { tier } else { &seat.ticket_type.1 };
         let fields = [
             (texts.ticket, organization.brand.in_language(texts.language, kind).to_owned()),
-            (texts.holder, order.buyer.name.to_string()),
+            (texts.holder, state.named_on_pass(order, seat).unwrap_or(&order.buyer.name).to_owned()),
             (texts.booking_reference, order.booking_reference().to_string()),
         ];
         let fields = fields.into_iter().filter(|(_, value)| !value.is_empty());
         Some(Self {
             organizer: organization.name.to_string(),
-            heading: texts.card.heading,
+            heading: if is_pass { texts.card.pass_heading } else { texts.card.heading },
             title: state.package_name(seat.package).to_owned(),
-            date_time: texts.card.every_date.to_owned(),
+            date_time: if is_pass { texts.card.pass_every_date } else { texts.card.every_date }.to_owned(),
             venue: venue.name.to_string(),
             address: crate::venue::address(venue, ", "),
             warning: String::new(),

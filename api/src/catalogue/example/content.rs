@@ -183,6 +183,7 @@ impl ExampleBuilder<'_> {
             state: ShowtimeState::OnSale,
             reason: "".into(),
             presales: Added(None),
+            only_for: Added(None),
         }
     }
 

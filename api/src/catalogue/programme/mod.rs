@@ -20,6 +20,7 @@ use booking::ids::{EventId, OrganizationId, ShowtimeId};
 use crate::app::App;
 use crate::catalogue::{images, visibility};
 use crate::http::problem::{Kind, Problem};
+use crate::json::public_price;
 use sale::Sale;
 use tickets::TicketsLeft;
 
@@ -66,7 +67,11 @@ impl PublicEvent {
 
 fn prices(state: &State, showtime: &Showtime, now_ms: u64) -> Option<(i64, i64, Currency)> {
     let details = &showtime.details;
-    let ranges = showtime.tier_of_category.iter().flatten().filter_map(|tier| details.prices.cost_range(*tier, now_ms));
+    let ranges = showtime
+        .tier_of_category
+        .iter()
+        .flatten()
+        .filter_map(|tier| public_price::range(state, showtime, *tier, now_ms));
     let high = ranges.map(|(_, high)| high).max()?;
     Some((tickets::lowest_price(state, showtime, now_ms)?, high, details.currency))
 }

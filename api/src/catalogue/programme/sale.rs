@@ -18,8 +18,9 @@ use crate::selling::availability::tier_counts;
 
 /// Places can be held while it is `open`, `few` (less than a tenth is left) or `box_office` (tickets cannot be paid for
 /// online, except with a gift voucher). Sales open later if it is `not_yet`, or `presale`, which is open for others.
-/// With `members_only` and `code_only`, every ticket type is hidden. `paused` is for all showtimes, after a restore or
-/// while the date is in doubt. `closed` becomes `over` when the showtime has ended too.
+/// With `members_only` and `code_only`, every ticket type is hidden. With `holders_only`, the visitor is not among the
+/// showtime's `only_for`. `paused` is for all showtimes, after a restore or while the date is in doubt. `closed` becomes
+/// `over` when the showtime has ended too.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum SaleStatus {
@@ -36,6 +37,7 @@ pub(crate) enum SaleStatus {
     Postponed,
     Cancelled,
     Over,
+    HoldersOnly,
 }
 
 impl SaleStatus {
@@ -49,7 +51,7 @@ impl SaleStatus {
         match self {
             Self::Open | Self::Few => 0,
             Self::BoxOffice => 1,
-            Self::MembersOnly | Self::CodeOnly | Self::Presale | Self::NotYet | Self::Paused => 2,
+            Self::MembersOnly | Self::HoldersOnly | Self::CodeOnly | Self::Presale | Self::NotYet | Self::Paused => 2,
             Self::SoldOut => 3,
             Self::Closed | Self::Postponed | Self::Cancelled | Self::Over => 4,
         }
@@ -89,13 +91,15 @@ pub(crate) struct Privileges<'a> {
     pub(crate) presale_from_ms: Option<u64>,
     pub(crate) sees_type: &'a dyn Fn(&PriceTier, &TicketType) -> bool,
     pub(crate) has_blocked_places: bool,
+    /// Whether they are among those whom the showtime is only for.
+    pub(crate) is_holder: bool,
 }
 
 impl Sale {
     /// For a visitor without privileges.
     pub(crate) fn public(app: &App, state: &State, showtime: &Showtime, tickets: TicketsLeft, now_ms: u64) -> Self {
         let sees_type = &|_: &PriceTier, ticket_type: &TicketType| !ticket_type.hidden;
-        let privileges = Privileges { presale_from_ms: None, sees_type, has_blocked_places: false };
+        let privileges = Privileges { presale_from_ms: None, sees_type, has_blocked_places: false, is_holder: false };
         Self::new(app, state, showtime, tickets, privileges, now_ms)
     }
 
@@ -162,11 +166,17 @@ fn stock(
     tickets: TicketsLeft,
     privileges: Privileges<'_>,
 ) -> (SaleStatus, Vec<SchemeId>) {
+    if showtime.details.only_for.is_some() && !privileges.is_holder && !tickets.is_sold_out() {
+        return (SaleStatus::HoldersOnly, Vec::new());
+    }
     let tiers = &showtime.details.prices.tiers;
     let is_seen = |tier: &PriceTier| tier.types.iter().any(|ticket_type| (privileges.sees_type)(tier, ticket_type));
     let mut seen = (0_u16..).zip(tiers).filter(|(_, tier)| is_seen(tier)).peekable();
     if seen.peek().is_none() && !tickets.is_sold_out() {
-        let types = || tiers.iter().flat_map(|tier| &tier.types);
+        let types = || tiers.iter().flat_map(|tier| &tier.types).filter(|found| found.desk_only.is_none());
+        if types().next().is_none() {
+            return (SaleStatus::BoxOffice, Vec::new());
+        }
         let schemes = state.schemes_of(showtime.organization).filter(|one| types().any(|found| one.unlocks(&found.id)));
         let schemes: Vec<SchemeId> = schemes.map(|scheme| scheme.id).collect();
         return (if schemes.is_empty() { SaleStatus::CodeOnly } else { SaleStatus::MembersOnly }, schemes);

@@ -26,7 +26,7 @@ use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::http::{conditional, patch};
-use crate::json::presales::PresaleJson;
+use crate::json::presales::{HoldersJson, PresaleJson};
 use crate::json::prices::{FeeJson, TaxJson, TierJson, TierPricesJson};
 use crate::json::time::Time;
 use crate::json::{names, prices};
@@ -106,6 +106,11 @@ pub(crate) struct ShowtimeBody {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 20)]
     presales: Vec<PresaleJson>,
+    /// If there are any, only these people can book: one ticket for each pass, or one for a member. Others get the
+    /// reason `only-for-holders`. Staff can sell to anybody, and there is no waitlist.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 20)]
+    only_for: Vec<HoldersJson>,
     /// End of sales; by default when the showtime starts. A time after `ends_at` is replaced by that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     on_sale_until: Option<Time>,
@@ -213,6 +218,9 @@ pub(crate) struct ShowtimeJson {
     /// `true` if this is an entry slot; see the event.
     #[serde(skip_serializing_if = "Option::is_none")]
     timed_entry: Option<bool>,
+    /// `true` if it has no numbered seats.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    unnumbered: Option<bool>,
     created_at: Time,
     /// Warnings about price tier categories that were matched to the plan's although they were spelled differently.
     /// Only returned when you save.
@@ -231,6 +239,7 @@ impl ShowtimeBody {
             zone: Some(d.zone.clone()),
             on_sale_from: d.on_sale_from_ms.map(Time),
             presales: PresaleJson::all(state, d.presales()),
+            only_for: HoldersJson::all(state, d.only_for()),
             on_sale_until: d.on_sale_until_ms.map(Time),
             hold_ttl_seconds: (d.hold_ttl_ms / 1_000) as u32,
             max_extensions: Some(d.max_extensions),
@@ -345,6 +354,9 @@ impl ShowtimeBody {
                 ShowtimeStateJson::Postponed => ShowtimeState::Postponed,
             },
             reason: self.reason,
+            only_for: booking::Added(
+                Some(HoldersJson::parse(&self.only_for)?).filter(|all| !all.is_empty()).map(Arc::from),
+            ),
             presales: booking::Added(
                 Some(PresaleJson::parse(&self.presales)?).filter(|all| !all.is_empty()).map(Arc::from),
             ),
@@ -397,6 +409,7 @@ pub(crate) fn view(app: &App, state: &booking::State, s: &Showtime, is_staff: bo
         waitlist: WaitlistSummaryJson::new(state, s, now_ms),
         queue: state.has_queue(s.id).then_some(true),
         timed_entry: state.event(s.event).and_then(|event| event.details.timed_entry.map(|()| true)),
+        unnumbered: state.plan(s.details.plan).filter(|plan| plan.seats.is_empty()).map(|_| true),
         created_at: Time(s.created_at_ms),
         warnings: Vec::new(),
     }

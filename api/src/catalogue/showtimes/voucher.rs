@@ -64,14 +64,15 @@ pub(crate) async fn check(
     let (voucher, block) = lookup.map_err(|rejection| Problem::rejected(&rejection, None))?;
     let details = &voucher.details;
     let is_visible = |tier: &PriceTier, ticket_type: &TicketType| {
-        !ticket_type.hidden || details.unlocks && details.scope.covers_ticket_type(&tier.id, &ticket_type.id)
+        let is_unlocked = details.unlocks && details.scope.covers_ticket_type(&tier.id, &ticket_type.id);
+        !ticket_type.hidden || (is_unlocked && ticket_type.desk_only.is_none())
     };
     let showtime_view = ShowtimeView::current(&state, id).ok_or_else(|| Kind::NotFound.problem())?;
     let blocked = block.iter().flat_map(|block| block.seats.iter());
     let areas = block.iter().flat_map(|block| block.areas.iter());
     let presale_from_ms = presales::for_code(showtime.details.presales(), voucher.id);
     let has_blocked_places = blocked.clone().next().is_some() || areas.clone().next().is_some();
-    let privileges = Privileges { presale_from_ms, sees_type: &is_visible, has_blocked_places };
+    let privileges = Privileges { presale_from_ms, sees_type: &is_visible, has_blocked_places, is_holder: false };
     let unlocks = VoucherUnlocksJson {
         presale_from: presale_from_ms.map(Time),
         sale: Sale::of_visitor(&app, &state, showtime, privileges),

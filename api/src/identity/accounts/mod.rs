@@ -93,6 +93,17 @@ pub(crate) struct StaffRoleJson {
     /// The zone in which the organization counts days. Absent until it has a venue.
     #[serde(skip_serializing_if = "Option::is_none")]
     time_zone: Option<String>,
+    uses: UsesJson,
+}
+
+/// What an organization has any of, so that its menu can leave out the rest.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = Uses)]
+struct UsesJson {
+    /// Passes do not count.
+    subscriptions: bool,
+    memberships: bool,
+    letters: bool,
 }
 
 /// The account of the user who is signed in.
@@ -122,7 +133,19 @@ pub(crate) fn account_json(app: &App, state: &booking::State, user: &User) -> Ac
         let name = state.organization(*id)?.name.clone();
         let other_register = state.uses_other_register(*id).then_some(true);
         let time_zone = crate::finance::books::accounting::zone_name(state, *id).map(str::to_owned);
-        Some(StaffRoleJson { organization: *id, name, role: RoleJson::from_role(*role), other_register, time_zone })
+        let uses = UsesJson {
+            subscriptions: state.packages_of(*id).any(|package| package.details.is_pass.is_none()),
+            memberships: state.schemes_of(*id).next().is_some(),
+            letters: state.letters_of(*id).next().is_some(),
+        };
+        Some(StaffRoleJson {
+            organization: *id,
+            name,
+            role: RoleJson::from_role(*role),
+            other_register,
+            time_zone,
+            uses,
+        })
     });
     AccountJson {
         id: user.id,

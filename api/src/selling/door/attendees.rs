@@ -160,7 +160,7 @@ impl<'a> Attendees<'a> {
         let is_first = row.order.valid_tickets_at(row.showtime).next().is_some_and(|first| first.id == row.ticket.id);
         let orders = self.state.with_additions(row.order).filter(|_| is_first);
         let lines = orders.flat_map(|order| {
-            let here = order.extras().filter(move |(.., extra)| extra.showtime == row.showtime);
+            let here = order.extras().filter(move |(.., extra)| self.state.is_extra_for(extra, row.showtime));
             here.map(move |(nth, line, _)| (order.left_of_line(nth), &line.name))
         });
         lines.filter(|(left, _)| *left > 0).map(|(left, name)| format!("{left} × {name}")).collect()

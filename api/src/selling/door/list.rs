@@ -46,6 +46,9 @@ struct DoorTicketJson {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     attributes: Vec<&'static str>,
     ticket_type_name: String,
+    /// The name of the pass or the subscription that the ticket belongs to.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    package_name: Option<Box<str>>,
     /// With `names`: the ticket's holder, or else the person who was named, or else its buyer.
     #[serde(skip_serializing_if = "Option::is_none")]
     name: Option<Box<str>>,
@@ -166,6 +169,7 @@ fn page(state: &State, door: ShowtimeId, query: &DoorListQuery, after: Option<Or
                 ticket_type_name: priced
                     .map_or("", |(view, l)| view.ticket_type_name(l.tier, l.ticket_type))
                     .to_owned(),
+                package_name: state.package_of(order, ticket).map(|package| package.details.name.clone()),
                 name: (has_names && !name.is_empty()).then(|| name.into()),
                 buyer: (is_for_other && !order.buyer.name.is_empty()).then(|| order.buyer.name.clone()),
                 memberships: if has_names { door_badges(state, order, ticket) } else { Vec::new() },

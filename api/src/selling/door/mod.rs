@@ -116,6 +116,9 @@ struct ScannedJson<'a> {
     /// The name of the ticket's type, such as Child, or of its tier if that has no types.
     #[serde(skip_serializing_if = "Option::is_none")]
     ticket_type_name: Option<&'a str>,
+    /// The name of the pass or the subscription that the ticket belongs to.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    package_name: Option<Box<str>>,
     /// True if the code is the card of a season ticket. `replaced` then means that the card was replaced or, with
     /// `ticket`, that this evening was passed on.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -279,6 +282,7 @@ fn with_ticket(app: &App, id: Option<TicketId>, verdict: ScannedJson<'_>) -> Res
     let mut json = verdict;
     json.ticket = tickets::view(order, &showtimes, ticket);
     json.ticket_type_name = priced.map(|(view, line)| view.ticket_type_name(line.tier, line.ticket_type));
+    json.package_name = app.cluster.state().package_of(order, ticket).map(|package| package.details.name.clone());
     let is_replaced = order.refunds.iter().any(|refund| refund.is_replacement() && refund.tickets.contains(&ticket.id));
     json.subscriber = is_replaced.then_some(true);
     json.name = Some(order.name_on(ticket)).filter(|name| !name.is_empty());

@@ -37,7 +37,7 @@ struct LineJson {
 fn lines_at(state: &State, order: &Order, showtime: ShowtimeId) -> Vec<LineJson> {
     let mut all = Vec::new();
     for own in state.with_additions(order).filter(|own| own.state != OrderState::Pending) {
-        for (line, sold, extra) in own.extras().filter(|(_, _, extra)| extra.showtime == showtime) {
+        for (line, sold, extra) in own.extras().filter(|(_, _, extra)| state.is_extra_for(extra, showtime)) {
             let (quantity, collected_at) = (own.left_of_line(line), extra.collected.map(|(at_ms, _)| Time(at_ms)));
             all.push(LineJson { order: own.id, line, name: sold.name.to_string(), quantity, collected_at });
         }

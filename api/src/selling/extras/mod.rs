@@ -58,7 +58,7 @@ pub(crate) struct ExtraBody {
     #[serde(default)]
     #[schema(max_items = 50)]
     variants: Vec<VariantJson>,
-    /// For each showtime. By default there is no limit.
+    /// For each showtime, or with `whole_event` for each event. By default there is no limit.
     #[schema(maximum = 1_000_000)]
     stock: Option<u32>,
     /// It is offered with every showtime of these events.
@@ -71,6 +71,10 @@ pub(crate) struct ExtraBody {
     /// Allows no more of it than tickets. This is checked only when the extra is bought, and when its hold shrinks.
     #[serde(default)]
     one_per_ticket: bool,
+    /// It is bought once for all showtimes of an event, such as camping. It is sold with one of them, any of the order's
+    /// tickets for the event collects it, and it is refunded with the last of those.
+    #[serde(default)]
+    whole_event: bool,
     /// False takes it off sale. An extra cannot be deleted.
     #[serde(default = "yes")]
     offered: bool,
@@ -90,6 +94,7 @@ impl ExtraBody {
             events: details.events.clone(),
             closes_minutes_before: u32::try_from(details.closes_before_start_ms / MINUTE_MS).unwrap_or(u32::MAX),
             one_per_ticket: details.is_one_per_ticket,
+            whole_event: details.is_for_event.is_some(),
             offered: details.is_offered,
         }
     }
@@ -117,6 +122,7 @@ impl ExtraBody {
             closes_before_start_ms: u64::from(self.closes_minutes_before) * MINUTE_MS,
             is_one_per_ticket: self.one_per_ticket,
             is_offered: self.offered,
+            is_for_event: booking::Added(self.whole_event.then_some(())),
         })
     }
 }
@@ -140,6 +146,7 @@ pub(crate) struct ExtraJson {
     events: Vec<EventId>,
     closes_minutes_before: u32,
     one_per_ticket: bool,
+    whole_event: bool,
     offered: bool,
     version: u64,
 }
@@ -159,6 +166,7 @@ impl ExtraJson {
             events: body.events,
             closes_minutes_before: body.closes_minutes_before,
             one_per_ticket: body.one_per_ticket,
+            whole_event: body.whole_event,
             offered: body.offered,
             version: extra.version,
         }
@@ -241,6 +249,8 @@ struct OfferedJson {
     /// Neither held nor sold; null if there is no limit.
     left: Option<u32>,
     one_per_ticket: bool,
+    /// Offer it only once to somebody with tickets for several showtimes of the event.
+    whole_event: bool,
     /// This and `closes_at` are for the caller, so they differ for staff with the scope `sell`.
     on_sale: bool,
     closes_at: Time,
@@ -264,10 +274,22 @@ pub(crate) async fn offered(
     let showtime = visibility::showtime(&state, &request.caller, id).ok_or_else(|| Kind::NotFound.problem())?;
     let is_staff = request.caller.organization_with(&[Scope::Sell]) == Some(showtime.organization);
     let json = |extra: &Arc<Extra>| {
-        let ExtraBody { name, description, price, variants, one_per_ticket, .. } = ExtraBody::new(&extra.details);
+        let ExtraBody { name, description, price, variants, one_per_ticket, whole_event, .. } =
+            ExtraBody::new(&extra.details);
         let (left, on_sale) = (state.extra_left(extra, id), extra.is_on_sale(showtime, now_ms, is_staff));
         let closes_at = Time(extra.closes_at_ms(showtime, is_staff));
-        OfferedJson { id: extra.id, name, description, price, variants, left, one_per_ticket, on_sale, closes_at }
+        OfferedJson {
+            id: extra.id,
+            name,
+            description,
+            price,
+            variants,
+            left,
+            one_per_ticket,
+            whole_event,
+            on_sale,
+            closes_at,
+        }
     };
     Ok(state.ok(&OfferJson { items: state.extras_at(showtime).map(json).collect() })?.with_body_etag())
 }

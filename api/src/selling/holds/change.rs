@@ -57,7 +57,7 @@ pub(crate) async fn change(
             app.cluster.linearizable().await?;
         }
         let before = app.cluster.state().hold(id).map(|hold| hold.beneficiary());
-        let sale = (view.showtime.organization, view.showtime.details.presales());
+        let sale = (view.showtime.organization, &*view.showtime.details.privileged());
         let wanted = body.with_beneficiary(wanted, &app, &request, sale, before)?;
         let result = app.propose(&request, view.showtime.organization, ChangeHold { organization, wanted }).await?;
         if let Err(Rejection::PlanChanged) = &result.outcome {

@@ -411,7 +411,7 @@ pub(crate) async fn place(
         }
         let permission = gate::check(&app, &request, &showtime_view.showtime).await?;
         let command = hold_command(&app, &request, &showtime_view, &body, inventory, permission)?;
-        let sale = (organization, showtime_view.showtime.details.presales());
+        let sale = (organization, &*showtime_view.showtime.details.privileged());
         let command = body.with_beneficiary(command, &app, &request, sale, None)?;
         let result = match replaced {
             Some(order) => Box::pin(app.propose(&request, organization, ReplaceOrder { order, hold: command })).await?,

@@ -122,6 +122,9 @@ struct EntitlementJson {
     /// How many tickets can have the discount or a hidden type: in all, and beside those that are held or sold.
     tickets: u32,
     tickets_left: u32,
+    /// Only for a visit card: what is left of it over all showtimes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    visits_left: Option<u32>,
     waives_fees: bool,
     /// Whether the companion's free ticket is still to be had.
     free_companion: bool,
@@ -135,6 +138,9 @@ struct BenefitsJson {
     presale_from: Option<Time>,
     /// For this member or subscriber.
     sale: Sale,
+    /// If the caller is among the showtime's `only_for`: how many more tickets they can have, beside those that are held.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    holder_tickets_left: Option<u32>,
     memberships: Vec<EntitlementJson>,
     /// The showtime's price tiers, including the hidden ticket types that the memberships unlock.
     price_tiers: Vec<TierJson>,
@@ -154,14 +160,14 @@ pub(crate) async fn benefits(
     let showtime = app.must_find(|state| visibility::showtime(state, &request.caller, id).cloned()).await?;
     let (details, organization, now_ms) = (&showtime.details, showtime.organization, app.now_ms());
     let named = Named { customer: customer.as_deref(), joining: joining.as_deref() };
-    let sale = (organization, details.presales());
+    let sale = (organization, &*details.privileged());
     let who = named.beneficiary(&app, (&request.caller, &request.headers), sale, Beneficiary::default())?;
     let state = app.cluster.state();
     let checked = who.check(&state, (organization, details.currency), request.caller.can_sell(organization));
     checked.map_err(|rejection| Problem::rejected(&rejection, None))?;
     let entitlements = state.entitlements(&showtime, who, &[], now_ms);
     let is_visible = |_: &PriceTier, found: &TicketType| {
-        !found.hidden || entitlements.iter().any(|one| one.scheme.unlocks(&found.id))
+        !found.hidden || (found.desk_only.is_none() && entitlements.iter().any(|one| one.scheme.unlocks(&found.id)))
     };
     let json = |one: &Entitlement| {
         let (benefits, discount) = (&one.scheme.details.benefits, one.terms.discount);
@@ -174,13 +180,17 @@ pub(crate) async fn benefits(
             ticket_types: benefits.ticket_types.iter().map(ToString::to_string).collect(),
             tickets: benefits.tickets_per_showtime,
             tickets_left: one.tickets_left,
-            waives_fees: benefits.waives_fees,
+            visits_left: one.visits_left,
+            waives_fees: one.terms.waives_fees,
             free_companion: one.has_companion_left,
         }
     };
     let presale_from_ms = presales::for_beneficiary(&state, details.presales(), who, now_ms);
-    let privileges = Privileges { presale_from_ms, sees_type: &is_visible, has_blocked_places: false };
+    let holder_tickets_left = state.holder_tickets_left(&showtime, who, &[]);
+    let is_holder = holder_tickets_left.is_some();
+    let privileges = Privileges { presale_from_ms, sees_type: &is_visible, has_blocked_places: false, is_holder };
     let json = BenefitsJson {
+        holder_tickets_left,
         presale_from: presale_from_ms.map(Time),
         sale: Sale::of_visitor(&app, &state, &showtime, privileges),
         memberships: entitlements.iter().map(json).collect(),

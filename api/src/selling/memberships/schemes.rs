@@ -65,6 +65,11 @@ pub(crate) struct SchemeBody {
     #[serde(default = "two_tickets")]
     #[schema(minimum = 1, maximum = 100)]
     tickets_per_performance: u32,
+    /// Makes it a visit card: only this many tickets in all can have the discount or a hidden type. A refunded one
+    /// returns. A card keeps the number that it was bought with, and starts at once, beside any earlier card.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 1, maximum = 10_000)]
+    tickets_in_all: Option<u32>,
     /// Whether a member's tickets and order have no fees.
     #[serde(default)]
     waives_fees: bool,
@@ -98,6 +103,7 @@ impl SchemeBody {
             excluded_events: benefits.excluded_events,
             ticket_types: benefits.ticket_types,
             tickets_per_performance: benefits.tickets_per_showtime,
+            tickets_in_all: *benefits.tickets_in_all,
             waives_fees: benefits.waives_fees,
             free_companion: benefits.has_free_companion,
             offered,
@@ -132,6 +138,7 @@ impl SchemeBody {
                 tickets_per_showtime: self.tickets_per_performance,
                 waives_fees: self.waives_fees,
                 has_free_companion: self.free_companion,
+                tickets_in_all: Added(self.tickets_in_all),
             },
             is_offered: self.offered,
         })

@@ -101,6 +101,11 @@ pub(crate) struct MembershipJson {
     order: Option<OrderId>,
     /// The tickets that have its benefits, held ones too, until their orders are archived.
     uses: Vec<UseJson>,
+    /// Only for a visit card: its tickets in all, and those that are neither held nor sold.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    visits: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    visits_left: Option<u32>,
     /// The number as a QR code, in SVG. Not in lists, apart from a member's own.
     #[serde(skip_serializing_if = "Option::is_none")]
     qr_svg: Option<String>,
@@ -141,6 +146,8 @@ impl MembershipJson {
             origin,
             order,
             uses: state.uses_of_membership(membership.id).into_iter().filter_map(used).collect(),
+            visits: *membership.visits,
+            visits_left: state.visits_left(membership),
             qr_svg: None,
         }
     }
@@ -176,6 +183,9 @@ pub(crate) struct BadgeJson {
     /// With any renewal.
     #[schema(format = Date)]
     valid_until: String,
+    /// Only for visit cards: what is left of all that are running.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    visits_left: Option<u32>,
 }
 
 impl BadgeJson {
@@ -183,7 +193,9 @@ impl BadgeJson {
         let badge = |running: &std::sync::Arc<Membership>| {
             let [_, valid_until] = state.last_membership(customer, running.scheme)?.days_ms()?.map(day);
             let name = state.scheme_name(running.scheme).to_owned();
-            Some(Self { scheme: running.scheme, name, number: running.number.to_string(), valid_until })
+            let cards = state.running_memberships(customer, now_ms).filter(|one| one.scheme == running.scheme);
+            let visits_left = cards.map(|card| state.visits_left(card)).sum();
+            Some(Self { scheme: running.scheme, name, number: running.number.to_string(), valid_until, visits_left })
         };
         let mut all: Vec<_> = state.running_memberships(customer, now_ms).filter_map(badge).collect();
         all.sort_by_key(|badge| badge.scheme);

@@ -74,6 +74,9 @@ pub(crate) struct HeldPackageJson {
     #[schema(value_type = String)]
     id: PackageId,
     name: String,
+    /// `true` if the package is a pass; otherwise absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pass: Option<bool>,
     seats: Vec<HeldSeatJson>,
     /// Earliest first.
     dates: Vec<DateJson>,
@@ -125,6 +128,7 @@ impl HeldPackage {
         let json = HeldPackageJson {
             id: link.package,
             name: state.package_name(link.package).to_owned(),
+            pass: state.is_pass(link.package).then_some(true),
             seats: seats.iter().map(seat).collect(),
             dates: all.iter().zip(&views).map(|(one, view)| date(state, one, view, seats)).collect(),
         };

@@ -1,4 +1,4 @@
-//! `/api/v1/packages`: showtimes that are sold together, which the pages call subscriptions.
+//! `/api/v1/packages`: showtimes that are sold together, which the pages call subscriptions or passes.
 //!
 //! - `mod`: creating, changing and listing them
 //! - `view`: a package as JSON
@@ -34,7 +34,6 @@ use crate::http::{conditional, patch};
 use crate::json::money::MoneyJson;
 use crate::json::presales::PresaleJson;
 use crate::json::time::Time;
-use crate::json::yes;
 use crate::selling::exchanges::rule::ExchangeRuleJson;
 use view::{PackageJson, view};
 
@@ -104,12 +103,16 @@ pub(crate) struct PackageBody {
     presales: Vec<PresaleJson>,
     /// Counted for each season ticket. By default, the rule of each evening's event applies.
     exchanges: Option<ExchangeRuleJson>,
-    /// Whether subscribers can return evenings for resale. By default they can.
-    #[serde(default = "yes")]
-    resale: bool,
+    /// Whether subscribers can return evenings for resale. By default they can, but not the holders of a pass.
+    #[schema(nullable = false)]
+    resale: Option<bool>,
     /// Whether it is renewed on invoice each season until the subscriber cancels. Invoices must be set up.
     #[serde(default)]
     continuing: bool,
+    /// A pass is for showtimes of one event. That event's questions are asked once for each pass: answer them for any
+    /// one of its tickets. By default, a package of one event is a pass unless it is `continuing`.
+    #[schema(nullable = false)]
+    pass: Option<bool>,
 }
 
 impl PackageBody {
@@ -131,12 +134,13 @@ impl PackageBody {
             on_sale_until: details.on_sale_until_ms.map(Time),
             presales: PresaleJson::all(state, &details.presales),
             exchanges: details.exchanges.map(Into::into),
-            resale: details.allows_resale,
+            resale: Some(details.allows_resale),
+            pass: Some(details.is_pass.is_some()),
             continuing: details.is_continuing,
         }
     }
 
-    fn into_details(self) -> Result<PackageDetails, Problem> {
+    fn into_details(self, state: &State) -> Result<PackageDetails, Problem> {
         let invalid = |detail: &'static str| Kind::RuleViolated.detail(detail).with("pointer", "/prices");
         let currency = self.prices.first().ok_or_else(|| invalid("a package needs at least one price"))?.price.currency;
         if self.prices.iter().any(|one| one.price.currency != currency) {
@@ -148,7 +152,7 @@ impl PackageBody {
             name: one.name.trim().into(),
             price: one.price.amount,
         };
-        Ok(PackageDetails {
+        let mut details = PackageDetails {
             name: self.name.trim().into(),
             description: self.description,
             showtimes: self.showtimes,
@@ -163,10 +167,15 @@ impl PackageBody {
             on_sale_from_ms: self.on_sale_from.map(|time| time.0),
             on_sale_until_ms: self.on_sale_until.map(|time| time.0),
             exchanges: self.exchanges.map(Into::into),
-            allows_resale: self.resale,
+            allows_resale: true,
+            is_pass: booking::Added(None),
             is_continuing: self.continuing,
             presales: PresaleJson::parse(&self.presales)?,
-        })
+        };
+        let is_pass = self.pass.unwrap_or_else(|| details.can_be_pass(state));
+        *details.is_pass = is_pass.then_some(());
+        details.allows_resale = self.resale.unwrap_or(!is_pass);
+        Ok(details)
     }
 }
 
@@ -184,7 +193,9 @@ fn visible<'a>(state: &'a State, caller: &Caller, id: PackageId) -> Option<&'a A
 pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
-    let details = request.json::<PackageBody>()?.into_details()?;
+    // Its showtimes may have just been created through another node.
+    app.cluster.linearizable().await?;
+    let details = request.json::<PackageBody>()?.into_details(&app.cluster.state())?;
     let command = CreatePackage { id: app.mint(PackageId::mint), organization, details };
     let written = app.write(&request, organization, command).await?;
     let state = app.cluster.state();
@@ -196,7 +207,7 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     responses((status = 200, description = "The package as it would be", body = PackageJson)))]
 pub(crate) async fn preview(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let details = request.json::<PackageBody>()?.into_details()?;
+    let details = request.json::<PackageBody>()?.into_details(&app.cluster.state())?;
     let package = Package { id: PackageId::default(), organization, details, version: 0 };
     let state = app.read(Consistency::Linearizable).await?;
     package.check(&state).map_err(|rejection| Problem::rejected(&rejection, None))?;
@@ -261,7 +272,7 @@ pub(crate) async fn update(
     let package =
         app.must_find(|state| state.package(id).filter(|one| one.organization == organization).cloned()).await?;
     let current = PackageBody::new(&app.cluster.state(), &package.details);
-    let details = patch::merge(&request, &current)?.into_details()?;
+    let details = patch::merge(&request, &current)?.into_details(&app.cluster.state())?;
     let if_match = conditional::expected_version(request.headers())?;
     let command = UpdatePackage { id, organization, expected: if_match.unwrap_or(package.version), details };
     let written = app.write(&request, organization, command).await;

@@ -78,6 +78,9 @@ pub(crate) struct OrderedSeatJson {
     #[schema(value_type = String)]
     package: PackageId,
     package_name: String,
+    /// `true` if the package is a pass; otherwise absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pass: Option<bool>,
     /// `true` if it renews a seat right; otherwise absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     renewal: Option<bool>,
@@ -91,6 +94,7 @@ impl OrderedSeatJson {
             season_ticket: seat.id,
             package: seat.package,
             package_name: state.package_name(seat.package).to_owned(),
+            pass: state.is_pass(seat.package).then_some(true),
             renewal: seat.right.map(|_| true),
             seat: SeatJson::new(seat),
         };
@@ -136,6 +140,9 @@ pub(crate) struct SeasonTicketJson<'a> {
     #[schema(value_type = String)]
     package: PackageId,
     package_name: String,
+    /// `true` if the package is a pass; otherwise absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pass: Option<bool>,
     #[schema(value_type = String)]
     organization: OrganizationId,
     #[schema(value_type = String)]
@@ -226,6 +233,7 @@ impl Loaded {
             id: seat.id,
             package: seat.package,
             package_name: state.package_name(seat.package).to_owned(),
+            pass: state.is_pass(seat.package).then_some(true),
             organization: record.organization,
             order: order.id,
             booking_reference: order.booking_reference(),

@@ -1,12 +1,14 @@
 //! A package as JSON, with its dates and what it costs now.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
-use booking::catalogue::Showtime;
+use booking::catalogue::{Event, Showtime};
 use booking::command::Overrides;
 use booking::ids::{EventId, OrganizationId, PackageId, PlanId, ShowtimeId, VenueId};
 use booking::selling::packages::{DateStatus, Package, PackageDates, PackageState, ResolvedPrice, SeasonTicketState};
 use booking::{Rejection, State};
+use itertools::Itertools as _;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -141,6 +143,7 @@ pub(crate) struct PackageJson {
     exchanges: Option<ExchangeRuleJson>,
     resale: bool,
     continuing: bool,
+    pass: bool,
     /// Staff only, once it has a renewal.
     #[serde(skip_serializing_if = "Option::is_none")]
     renewal_phase: Option<PhaseJson>,
@@ -264,6 +267,7 @@ pub(crate) fn view(state: &State, package: &Package, is_staff: bool, now_ms: u64
         exchanges: details.exchanges.map(Into::into),
         resale: details.allows_resale,
         continuing: details.is_continuing,
+        pass: details.is_pass.is_some(),
         renewal_phase: state.renewal(package.id).filter(|_| is_staff).map(|renewal| renewal.phase(&dates).into()),
         max_places_per_order: dates.max_places_per_order(),
         home: home.zip(venue).map(|(home, venue)| HomeJson { showtime: home.id, plan: home.details.plan, venue }),
@@ -272,4 +276,37 @@ pub(crate) fn view(state: &State, package: &Package, is_staff: bool, now_ms: u64
         season_tickets: is_staff.then(active),
         version: package.version,
     }
+}
+
+/// A pass, as it is listed beside its event's dates.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = OfferedPass)]
+pub(crate) struct PassJson {
+    #[schema(value_type = String)]
+    id: PackageId,
+    name: String,
+    /// How many dates it still includes.
+    dates: usize,
+    /// For those dates, in the cheapest tier.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    price_from: Option<MoneyJson>,
+}
+
+/// The passes for an event that buyers can hold, now or later.
+pub(crate) fn passes(state: &State, event: &Event, now_ms: u64) -> Vec<PassJson> {
+    let pass = |package: &Arc<Package>| {
+        let dates = PackageDates::new(state, package, now_ms);
+        dates.all.first().filter(|date| date.event == event.id && is_offered(state, package, now_ms))?;
+        let prices = dates.prices().ok()?;
+        let usual =
+            prices.iter().filter(|price| price.ticket_type.companion.is_none()).unique_by(|price| &price.tier.id);
+        let lowest = usual.map(|price| price.costs(&dates).0).min();
+        Some(PassJson {
+            id: package.id,
+            name: package.details.name.to_string(),
+            dates: dates.included().count(),
+            price_from: lowest.map(|amount| MoneyJson::new(amount, package.details.currency)),
+        })
+    };
+    state.packages_of(event.organization).filter(|package| package.details.is_pass.is_some()).filter_map(pass).collect()
 }

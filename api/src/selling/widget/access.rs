@@ -12,8 +12,8 @@ use crate::http::caller::Caller;
 use crate::http::middleware::cors::SiteCheck;
 use crate::http::router::RouteMatch;
 
-/// Any site may call this route, so that the widget can explain why it does not start.
-const STARTUP_ROUTE: &str = "/api/v1/events/{event}/widget";
+/// Any site may call these routes, so that the widget can explain why it does not start.
+const STARTUP_ROUTES: [&str; 2] = ["/api/v1/events/{event}/widget", "/api/v1/widget"];
 
 /// Finds the organization that owns the resource with an id. Returns `None` if there is no such resource, or it is a
 /// draft.
@@ -26,6 +26,11 @@ const SHOWTIME: OwnerLookup =
 const VENUE: OwnerLookup = |state, id| Some(state.venue(id.parse().ok()?)?.organization);
 const PLAN: OwnerLookup = |state, id| Some(state.plan(id.parse().ok()?)?.organization);
 const HOLD: OwnerLookup = |state, id| Some(state.hold(id.parse().ok()?)?.organization);
+const ORGANIZATION: OwnerLookup = |_, id| id.parse().ok();
+
+/// Lists, with the parameter that limits each to one owner. The handlers refuse it a second time.
+const LISTS: [(&str, &str, OwnerLookup); 2] =
+    [("/api/v1/showtimes", "event=", EVENT), ("/api/v1/search", "organization=", ORGANIZATION)];
 
 const ROUTES: [(&str, &str, OwnerLookup); 11] = [
     ("GET", "/api/v1/events/{event}/showtimes", EVENT),
@@ -61,14 +66,13 @@ pub(crate) fn site_check(request: &Request, route: RouteMatch) -> Option<SiteChe
     }
     let preflight_method = headers.get(header::ACCESS_CONTROL_REQUEST_METHOD).filter(|_| method == Method::OPTIONS);
     let method = preflight_method.map_or(method.as_str(), |method| method.to_str().unwrap_or_default());
-    if (method, route.path) == ("GET", STARTUP_ROUTE) {
+    if method == "GET" && STARTUP_ROUTES.contains(&route.path) {
         return Some(Box::new(|_, _| true));
     }
-    if (method, route.path) == ("GET", "/api/v1/showtimes") {
-        // The handler refuses a second `event`, so the list has only this one's showtimes.
-        let event = request.uri().query()?.split('&').find_map(|pair| pair.strip_prefix("event="))?.to_owned();
+    if let Some(&(_, parameter, owner)) = LISTS.iter().find(|(path, ..)| ("GET", *path) == (method, route.path)) {
+        let id = request.uri().query()?.split('&').find_map(|pair| pair.strip_prefix(parameter))?.to_owned();
         return Some(Box::new(move |state, origin| {
-            EVENT(state, &event).is_some_and(|id| is_listed_by(state, id, origin))
+            owner(state, &id).is_some_and(|id| is_listed_by(state, id, origin))
         }));
     }
     let (.., owner) = *ROUTES.iter().find(|(m, path, _)| (*m, *path) == (method, route.path))?;

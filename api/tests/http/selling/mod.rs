@@ -10,6 +10,7 @@ pub(crate) mod desk;
 pub(crate) mod door;
 pub(crate) mod exchanges;
 pub(crate) mod extra_dates;
+mod festival;
 pub(crate) mod figures;
 mod front_of_house;
 mod hold_changes;

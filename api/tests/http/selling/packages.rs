@@ -23,7 +23,7 @@ pub(crate) async fn get(node: &Node, path: &str) -> Value {
 
 pub(super) fn package_of(dates: &[String], price: i64) -> Value {
     let prices = json!([{"tier": "t1", "price": {"amount": price, "currency": "EUR"}}]);
-    json!({"name": "Mondays", "showtimes": dates, "prices": prices, "state": "on_sale"})
+    json!({"name": "Mondays", "showtimes": dates, "prices": prices, "state": "on_sale", "pass": false})
 }
 
 /// A package of three dates for 90.00, whose single tickets cost 46.50 each.

@@ -104,6 +104,20 @@ async fn sites_are_stored_as_normalized_origins() {
 }
 
 #[tokio::test]
+async fn a_site_lists_only_the_programme_of_the_organization_that_listed_it() {
+    let TwoOrganizations { node, organization, .. } = two_organizations().await;
+    assert_eq!(get(&node, OURS, "/api/v1/widget").await.expect(200)["organization"], organization);
+    let search = format!("/api/v1/search?organization={organization}");
+    assert!(is_readable(&get(&node, OURS, &search).await, OURS));
+    assert!(!is_readable(&get(&node, OURS, "/api/v1/search").await, OURS));
+    for origin in [THEIRS, UNLISTED] {
+        assert!(!is_readable(&get(&node, origin, &search).await, origin));
+        let refused = get(&node, origin, &format!("/api/v1/widget?organization={organization}")).await;
+        assert!(refused.status == 403 && is_readable(&refused, origin));
+    }
+}
+
+#[tokio::test]
 async fn a_site_reads_and_holds_only_for_the_organization_that_listed_it() {
     let TwoOrganizations { node, organization, ours, .. } = two_organizations().await;
     let body = json!({"places": ["1-1"]});

@@ -87,8 +87,17 @@ fn check_amounts(ticket_type: &TicketType, path: &str) -> Result<(), Rejection> 
     for price in &ticket_type.early {
         text::between(&format!("{early}.price"), price.price, 0, limits::AMOUNT_MAX)?;
     }
-    if ticket_type.early.windows(2).any(|pair| matches!(pair, [a, b] if a.until_ms >= b.until_ms)) {
+    let dated = ticket_type.early.iter().filter(|early| early.tickets.is_none());
+    if !dated.is_sorted_by(|a, b| a.until_ms < b.until_ms) {
         return Err(Violation::EarlyPricesOutOfOrder { early: early.into() }.into());
+    }
+    for (step, tickets) in ticket_type.steps() {
+        text::between(&format!("{early}.tickets"), tickets, 1, limits::PLAN_PLACES_MAX)?;
+        // A step's tickets are recognized by their price.
+        if step.price >= ticket_type.price || ticket_type.early.iter().filter(|one| one.price == step.price).count() > 1
+        {
+            return Err(Violation::StepPrice.into());
+        }
     }
     Ok(())
 }

@@ -5,7 +5,7 @@
 //! - `calculation`: fees, taxes, discounts and rounding
 //! - `places`: the prices that a hold or an order stores
 //! - `terms`, `reductions`: why a ticket costs less and what it then costs; the reasons as receipts name them
-//! - `quotas`: limits on the tickets of one type
+//! - `quotas`, `steps`: limits on the tickets of one type, and on those at an early price
 //! - `companions`: ticket types that are sold only with a wheelchair space
 //! - `vat`: which tax is VAT
 
@@ -21,16 +21,19 @@ pub(crate) mod companions;
 pub mod places;
 pub(crate) mod quotas;
 pub mod reductions;
+pub mod steps;
 pub mod terms;
 pub mod vat;
 
-/// An early-bird price, which replaces a ticket type's regular price until a given time.
+/// A price that replaces a ticket type's regular one until a given time, or for a number of tickets.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct EarlyPrice {
-    /// The price applies before this time.
+    /// The price applies before this time; `u64::MAX` if only its tickets end it.
     pub until_ms: u64,
     /// Price of a ticket, in minor units.
     pub price: i64,
+    /// The most tickets at this price, held or sold. Such an early price is a *step*.
+    pub tickets: Added<u32, 13>,
 }
 
 /// A kind of ticket within a tier, such as adult, child or concession.
@@ -45,7 +48,7 @@ pub struct TicketType {
     pub description: Box<str>,
     /// Price of a ticket, in minor units.
     pub price: i64,
-    /// Early-bird prices, sorted by `until_ms`.
+    /// Those that are not steps are sorted by `until_ms`.
     pub early: Vec<EarlyPrice>,
     /// The fewest tickets of this type in a hold that has any; at least 1.
     pub min_per_order: u32,
@@ -57,6 +60,8 @@ pub struct TicketType {
     pub quota: Added<u32, 10>,
     /// Present if a buyer can have only one such ticket for each of their wheelchair spaces.
     pub companion: Added<(), 11>,
+    /// Present if no voucher or membership unlocks this hidden type.
+    pub desk_only: Added<(), 13>,
 }
 
 impl TicketType {
@@ -73,6 +78,7 @@ impl TicketType {
             hidden: false,
             quota: Added(None),
             companion: Added(None),
+            desk_only: Added(None),
         }
     }
 
@@ -81,9 +87,13 @@ impl TicketType {
         !self.hidden && self.companion.is_none()
     }
 
-    /// The price that applies at a given time, in minor units.
+    /// The price at a given time, in minor units, if no step is open. See [`crate::State::price_now`].
     pub fn price_at(&self, now_ms: u64) -> i64 {
-        self.early.iter().find(|early| now_ms < early.until_ms).map_or(self.price, |early| early.price)
+        self.dated_price_at(now_ms).map_or(self.price, |early| early.price)
+    }
+
+    fn dated_price_at(&self, now_ms: u64) -> Option<&EarlyPrice> {
+        self.early.iter().find(|early| early.tickets.is_none() && now_ms < early.until_ms)
     }
 }
 
@@ -191,22 +201,16 @@ impl Prices {
     /// The cost of an order for a single ticket of a type, including all fees and taxes, in minor units. A ticket at
     /// no price has none.
     pub fn single_ticket_cost(&self, tier: u16, ticket_type: u16, now_ms: u64) -> Option<i64> {
-        self.ticket_cost(tier, ticket_type, now_ms, false)
+        Some(self.ticket_cost(tier, ticket_type, self.ticket_type(tier, ticket_type)?.price_at(now_ms), false))
     }
 
-    /// The cost of one more ticket in an existing hold, in minor units: [`Prices::single_ticket_cost`] without the
-    /// fixed per-order fees. A percentage fee per order is rounded for each ticket here, but only once in the real
-    /// total.
-    pub fn additional_ticket_cost(&self, tier: u16, ticket_type: u16, now_ms: u64) -> Option<i64> {
-        self.ticket_cost(tier, ticket_type, now_ms, true)
-    }
-
-    fn ticket_cost(&self, tier: u16, ticket_type: u16, now_ms: u64, is_additional: bool) -> Option<i64> {
-        let price = self.ticket_type(tier, ticket_type)?.price_at(now_ms);
+    /// As [`Prices::single_ticket_cost`], at any list price. A ticket that `is_additional` in its hold has no fixed
+    /// per-order fees. A percentage fee per order is rounded for each ticket here, but only once in the real total.
+    pub fn ticket_cost(&self, tier: u16, ticket_type: u16, price: i64, is_additional: bool) -> i64 {
         if price == 0 {
-            return Some(0);
+            return 0;
         }
-        Some(self.ticket_total(tier, ticket_type, price) + self.order_surcharges(price, 1, is_additional).total())
+        self.ticket_total(tier, ticket_type, price) + self.order_surcharges(price, 1, is_additional).total()
     }
 
     /// The lowest and highest [`Prices::single_ticket_cost`] among a tier's types for everybody, if it has any.

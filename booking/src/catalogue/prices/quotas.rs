@@ -12,19 +12,19 @@ use crate::selling::orders::{Order, Ticket};
 use crate::state::State;
 use crate::store::chunks::ChunkMap;
 
-/// A showtime, a version of its prices, and the indexes of a tier and a ticket type in that version.
-type TypeKey = (ShowtimeId, u32, u16, u16);
+/// A showtime, a version of its prices, the indexes of a tier and a ticket type in that version, and a list price.
+pub(super) type TypeKey = (ShowtimeId, u32, u16, u16, i64);
 
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct TypeCounts(ChunkMap<TypeKey, u32>);
 
-fn of_places(showtime: ShowtimeId, places: &PricedPlaces) -> impl Iterator<Item = (TypeKey, u32)> {
-    places.lines().map(move |line| ((showtime, places.prices, line.tier, line.ticket_type), line.quantity))
+pub(super) fn of_places(showtime: ShowtimeId, places: &PricedPlaces) -> impl Iterator<Item = (TypeKey, u32)> {
+    places.lines().map(move |line| ((showtime, places.prices, line.tier, line.ticket_type, line.price), line.quantity))
 }
 
 fn of_ticket(order: &Order, ticket: &Ticket) -> Option<(TypeKey, u32)> {
     let (part, line) = (order.part_of(ticket)?, ticket.line(order)?);
-    Some(((part.showtime, part.places.prices, line.tier, line.ticket_type), 1))
+    Some(((part.showtime, part.places.prices, line.tier, line.ticket_type, line.price), 1))
 }
 
 /// The places of an order that awaits payment, or else its tickets. A returned ticket may be taken back, so it counts.
@@ -56,8 +56,9 @@ impl TypeCounts {
         }
     }
 
-    fn at(&self, showtime: ShowtimeId) -> impl Iterator<Item = (TypeKey, u32)> {
-        self.0.range((showtime, 0, 0, 0)..=(showtime, u32::MAX, u16::MAX, u16::MAX)).map(|(key, count)| (*key, *count))
+    pub(super) fn at(&self, showtime: ShowtimeId) -> impl Iterator<Item = (TypeKey, u32)> {
+        let keys = (showtime, 0, 0, 0, 0)..=(showtime, u32::MAX, u16::MAX, u16::MAX, i64::MAX);
+        self.0.range(keys).map(|(key, count)| (*key, *count))
     }
 }
 
@@ -66,15 +67,16 @@ impl Prices {
         self.tiers.iter().flat_map(|tier| &tier.types).filter(|ticket_type| ticket_type.quota.is_some())
     }
 
+    /// Whether any ticket type or early price has a limited number of tickets.
     pub(crate) fn has_quotas(&self) -> bool {
-        self.types_with_quota().next().is_some()
+        self.types_with_quota().next().is_some() || self.has_steps()
     }
 }
 
 impl State {
     /// Indexes differ between versions of the prices, but ids do not.
     fn sum_of_type(&self, id: &str, counts: impl Iterator<Item = (TypeKey, u32)>) -> u32 {
-        let is_of_type = |&((showtime, version, tier, index), _): &(TypeKey, u32)| {
+        let is_of_type = |&((showtime, version, tier, index, _), _): &(TypeKey, u32)| {
             let prices = self.prices_of(showtime, version);
             prices.is_some_and(|prices| prices.ticket_type(tier, index).is_some_and(|found| *found.id == *id))
         };
@@ -90,7 +92,7 @@ impl State {
     fn quota_used(&self, showtime: &Showtime, id: &str) -> u32 {
         let counts = self.held_by_type().at(showtime.id).chain(self.ordered_by_type().at(showtime.id));
         let archived = self.archived_showtime(showtime.id).into_iter().flat_map(|summary| summary.types.counts());
-        let archived = archived.map(|(&(prices, tier, kind), count)| ((showtime.id, prices, tier, kind), count));
+        let archived = archived.map(|(&(prices, tier, kind), count)| ((showtime.id, prices, tier, kind, 0), count));
         self.sum_of_type(id, counts.chain(archived))
     }
 }

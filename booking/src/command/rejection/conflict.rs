@@ -325,4 +325,6 @@ reasons! {
     OrderAlreadyPaid => "the order has been paid, so it cannot be replaced",
     RefundChanged => "the refund is not the one that was shown: read the notice again",
     NotAdmitted => "the ticket has not been admitted",
+    OnlyForHolders => "this showtime is only for holders of a pass or for members, who book under their own address",
+    OneTicketEach { left: u32 } => "this showtime has one ticket for each pass or member, and you have {left} left",
 }

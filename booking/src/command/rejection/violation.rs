@@ -183,6 +183,9 @@ reasons! {
     ReleasePassed => "the places would be released at once: choose a time closer to the start",
     DeadlineAfterStart => "the deadline for answers and the swap round must end before the package's next showtime",
     CardDifferenceNeedsReason => "the card terminal's total differs from the card payments: give a card_reason",
+    StepPrice => "an early price with a number of tickets must be below the regular price, and differ from the others",
+    PassOfSeveralEvents => "a pass is for showtimes of one event, and cannot be continuing",
+    OnlyForCode => "a showtime can be only for members or for holders of a package, not for a promo code",
 }
 
 reasons! {

@@ -109,6 +109,8 @@ pub struct Figures {
     pub tax: i64,
     /// Taxes other than VAT.
     pub levies: i64,
+    /// The part of `tax` and `levies` that is on tickets.
+    pub ticket_taxes: i64,
     /// Taxed gift vouchers sold, less those spent. They belong to no showtime.
     pub gifts: i64,
     /// The extras included in the takings, net of refunds.
@@ -130,11 +132,16 @@ impl Figures {
         self.takings() - self.imported + self.gifts - self.tax - self.levies
     }
 
+    /// The takings for tickets alone, with their taxes.
+    pub fn ticket_takings(&self) -> i64 {
+        self.takings() - self.fees - self.extras - self.memberships
+    }
+
     const fn counts(&mut self) -> [&mut i64; 5] {
         [&mut self.tickets, &mut self.free, &mut self.returned, &mut self.exchanged_in, &mut self.exchanged_out]
     }
 
-    const fn amounts(&mut self) -> [&mut i64; 14] {
+    const fn amounts(&mut self) -> [&mut i64; 15] {
         [
             &mut self.sold,
             &mut self.refunded,
@@ -146,6 +153,7 @@ impl Figures {
             &mut self.discounts,
             &mut self.tax,
             &mut self.levies,
+            &mut self.ticket_taxes,
             &mut self.gifts,
             &mut self.extras,
             &mut self.memberships,
@@ -173,7 +181,8 @@ impl Figures {
         };
         let gross = item.gross + line.levy;
         match item.kind {
-            ItemKind::Ticket | ItemKind::GiftVoucher => {}
+            ItemKind::Ticket => self.ticket_taxes += line.taxed.map_or(0, |sum| sum.tax) + line.levy,
+            ItemKind::GiftVoucher => {}
             ItemKind::Fee => self.fees += gross,
             ItemKind::Extra => self.extras += gross,
             ItemKind::Membership => self.memberships += gross,

@@ -57,6 +57,7 @@ pub(crate) fn all(state: &State, order: &Order) -> Vec<LineRefund> {
 /// The unrefunded extras of an order for a showtime, collected or not.
 pub(crate) fn at_showtime(state: &State, order: &Order, showtime: ShowtimeId) -> Vec<LineRefund> {
     let own = order.extras().filter(|(_, _, extra)| extra.showtime == showtime);
+    let own = own.filter(|(_, _, extra)| state.other_date(order, extra, &[]).is_none());
     own.filter_map(|(nth, ..)| LineRefund::rest_of(state, order, nth)).collect()
 }
 
@@ -71,6 +72,7 @@ pub(crate) fn with_tickets(state: &State, order: &Order, tickets: &[Ticket], fee
             && (!is_collected || fees == Fees::ReturnedAsCalledOff || is_cancelled())
     };
     let going = order.extras().filter(|(_, _, extra)| goes(extra.showtime, extra.collected.is_some()));
+    let going = going.filter(|(_, _, extra)| state.other_date(order, extra, tickets).is_none());
     going.filter_map(|(nth, ..)| LineRefund::rest_of(state, order, nth)).collect()
 }
 

@@ -70,7 +70,7 @@ pub fn showtime(old: &ShowtimeDetails, new: &ShowtimeDetails) -> Vec<FieldChange
         .value("extensions", |s| number(s.max_extensions))
         .value("places_per_order", |s| number(s.max_places_per_order))
         .value("places_per_buyer", |s| s.max_places_per_buyer.map(number))
-        .fact("presales", ShowtimeDetails::presales)
+        .fact("presales", |s| (s.presales(), s.only_for()))
         .fact("plan", |s| s.plan)
         .fact("single_seat_rule", |s| (s.orphan_rule, s.orphan_rule_until_percent))
         .fact("currency", |s| s.currency)
@@ -82,7 +82,16 @@ pub fn showtime(old: &ShowtimeDetails, new: &ShowtimeDetails) -> Vec<FieldChange
             let types = s.prices.tiers.iter().flat_map(|tier| tier.types.iter().map(move |t| (&tier.categories, t)));
             types
                 .map(|(seats, t)| {
-                    (seats, &t.description, &t.early, t.min_per_order, t.max_per_order, t.hidden, t.quota, t.companion)
+                    (
+                        seats,
+                        &t.description,
+                        &t.early,
+                        t.min_per_order,
+                        t.max_per_order,
+                        (t.hidden, t.desk_only),
+                        t.quota,
+                        t.companion,
+                    )
                 })
                 .collect::<Vec<_>>()
         });

@@ -36,7 +36,8 @@ impl State {
             && order.each_showtime().all(|id| self.showtime(id).is_some_and(|one| !self.has_job(one)))
             // Stock and allowances count only orders in memory, and an addition follows the order that it adds to.
             && order.parts.iter().all(|part| !part.places.has_member_terms() || self.is_over_for_staff(part.showtime))
-            && order.extras().all(|(.., extra)| self.is_over_for_staff(extra.showtime))
+            && order.parts.iter().flat_map(|part| part.places.member_terms()).all(|(terms, _)| !self.counts_visits(&terms))
+            && order.extras().flat_map(|(.., one)| self.sharing_stock(one.id, one.showtime)).all(|id| self.is_over_for_staff(id))
             && self.additions_of(order.id).next().is_none()
             && order.tickets.iter().all(is_ticket_settled)
             && order.season_seats().iter().all(|seat| self.passes_of_ticket(TicketId(seat.id.0)).next().is_none())

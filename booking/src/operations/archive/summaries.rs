@@ -85,7 +85,7 @@ impl ArchivedShowtime {
         for part in order.parts.iter().filter(|part| part.showtime == id) {
             self.plans.add(part.places.plan, sign);
         }
-        for ((_, prices, tier, kind), count) in quotas::of_order(Some(order)).filter(|(key, _)| key.0 == id) {
+        for ((_, prices, tier, kind, _), count) in quotas::of_order(Some(order)).filter(|(key, _)| key.0 == id) {
             self.types.add((prices, tier, kind), sign * i64::from(count));
         }
         for ticket in order.valid_tickets_at(id) {

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use super::old_tickets::{OldTicket, OldTickets, valid_voucher};
 use super::pairing::PlaceIds;
-use crate::catalogue::prices::Prices;
 use crate::catalogue::prices::companions::Companions;
 use crate::catalogue::prices::places::Unit;
 use crate::catalogue::prices::terms::{Benefit, CapReason, CodeTerms, MemberTerms, PackageShare, PriceCap, Terms};
+use crate::catalogue::prices::{Prices, TicketType};
 use crate::command::rejection::{Rejection, Resource, Violation};
 use crate::ids::{ShowtimeId, VoucherId};
 use crate::rules_version;
@@ -96,6 +96,7 @@ impl<'a> Handover<'a> {
         let needs_code = self.needs_code(draft);
         let mut are_open = Vec::with_capacity(draft.units.len());
         for (unit, (new, old)) in draft.units.iter_mut().zip(places) {
+            old.inspect(|old| keep_step(unit, &draft.prices, old, new));
             let entered = unit.terms.code.filter(|_| needs_code);
             unit.terms = self.terms(unit, old, new)?;
             if let Some(code) = entered.filter(|code| unit.terms.code.is_none_or(|has| has.voucher != code.voucher)) {
@@ -202,6 +203,19 @@ impl<'a> Handover<'a> {
             total: old.value,
             drops_fees: false,
         })
+    }
+}
+
+/// A ticket that only changes its place stays in its step. With a promised price instead, the step could be sold again.
+fn keep_step(unit: &mut Unit, prices: &Prices, old: &OldTicket<'_>, new: &PlaceIds) {
+    let mut steps = prices.ticket_type(unit.tier, unit.ticket_type).into_iter().flat_map(TicketType::steps);
+    if old.price < unit.price
+        && steps.any(|(step, _)| step.price == old.price)
+        && old.ids.kind() == new.kind()
+        && old.ids.showtime == new.showtime
+    {
+        unit.price = old.price;
+        unit.terms.has_no_price = old.terms.has_no_price;
     }
 }
 

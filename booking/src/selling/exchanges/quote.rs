@@ -21,6 +21,7 @@ use crate::finance::refunds::{self, RefundTerms};
 use crate::ids::{HoldId, ShowtimeId, TicketId};
 use crate::operations::archive::ArchiveKey;
 use crate::selling::extras::following::FollowingExtra;
+use crate::selling::holders;
 use crate::selling::orders::{Order, OrderPart, Ticket, TicketPlace, placing};
 use crate::selling::presales;
 use crate::selling::promo_codes::redemption;
@@ -149,6 +150,7 @@ fn held_parts(state: &State, order: &Order, c: &ExchangeTickets, is_needed: bool
     placing::check_showtimes(state, &holds, c.staff.is_some_and(|staff| staff.beyond_limit))?;
     if c.staff.is_none() {
         holds.iter().try_for_each(|hold| presales::check_still_subscribed(state, hold))?;
+        holders::check_order(state, &holds, || *order.customer)?;
     }
     // No real money was taken for example data, so it must not buy real tickets.
     let is_example = order.parts.iter().any(|part| state.is_example(part.showtime));

@@ -23,7 +23,8 @@ impl State {
         }
         let paid = self.with_additions(order).filter(|own| own.state != OrderState::Pending);
         let all = paid.flat_map(|own| {
-            let left = own.extras().filter(|(nth, _, extra)| extra.showtime == showtime && own.left_of_line(*nth) > 0);
+            let left =
+                own.extras().filter(|(nth, _, extra)| self.is_extra_for(extra, showtime) && own.left_of_line(*nth) > 0);
             left.map(|(nth, _, extra)| ((own.id, nth), extra.collected.is_some()))
         });
         let all: Vec<_> = all.filter(|(line, _)| c.lines.is_empty() || c.lines.contains(line)).collect();

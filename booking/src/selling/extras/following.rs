@@ -1,16 +1,19 @@
 //! An extra is of no use without a ticket. Once the last ticket for its showtime has gone, it moves to the showtime
-//! that the ticket was exchanged for, at the price that was paid. If it cannot be had there, it is refunded.
+//! that the ticket was exchanged for, at the price that was paid. If it cannot be had there, it is refunded. One for a
+//! whole event stays for as long as the order has a ticket for any of its showtimes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use super::SoldExtra;
+use crate::catalogue::ShowtimeState;
 use crate::command::Actor;
 use crate::command::change::Change;
 use crate::finance::refunds::lines::LineRefund;
 use crate::finance::refunds::{self, Fees, NewRefund};
 use crate::ids::{ExtraId, OrderId, RefundId, ShowtimeId};
 use crate::selling::orders::lines::OrderLine;
-use crate::selling::orders::{Order, OrderState, change, tickets};
+use crate::selling::orders::{Order, OrderState, Ticket, change, tickets};
 use crate::state::{Context, State};
 
 /// What becomes of an extra whose tickets have gone.
@@ -44,6 +47,20 @@ impl State {
         [order].into_iter().chain(self.additions_of(order.id).map(|addition| &**addition))
     }
 
+    /// For an extra of a whole event: another of its showtimes, for which the order keeps a ticket that is not `going`.
+    pub(crate) fn other_date(&self, order: &Order, sold: &SoldExtra, going: &[Ticket]) -> Option<ShowtimeId> {
+        let order = self.order_in_memory(order.ticket_order()).filter(|_| self.is_for_event(sold.id))?;
+        let staying =
+            order.tickets.iter().filter(|one| one.is_paid_for() && going.iter().all(|gone| gone.id != one.id));
+        let mut dates = staying.filter_map(|ticket| self.showtime_of(order, ticket).ok());
+        let date = dates.find(|date| {
+            date.id != sold.showtime
+                && date.details.state != ShowtimeState::Cancelled
+                && self.is_extra_for(sold, date.id)
+        });
+        date.map(|date| date.id)
+    }
+
     /// What becomes of the extras that go with an order's tickets. `destination` gets a showtime, and answers `None` if
     /// the order keeps a ticket for it, or else where its tickets go.
     pub(crate) fn following_extras(
@@ -57,19 +74,17 @@ impl State {
                 let quantity = own.left_of_line(position);
                 // An addition for a past showtime may be in the archive, so none of them follows any more.
                 let follows = own.id == order.id || !self.is_over_for_staff(sold.showtime);
-                let Some(to) =
-                    destination(sold.showtime).filter(|_| follows && quantity > 0 && sold.collected.is_none())
-                else {
-                    continue;
-                };
+                let other_date = self.other_date(order, sold, &[]);
+                let is_left = quantity > 0 && (other_date.is_some() || (follows && sold.collected.is_none()));
+                let Some(to) = destination(sold.showtime).filter(|_| is_left) else { continue };
                 let has_room = |to: &ShowtimeId| {
                     let mut offered = self.showtime(*to).into_iter().flat_map(|showtime| self.extras_at(showtime));
                     let needed = quantity + moved.get(&(*to, sold.id)).copied().unwrap_or(0);
                     offered.any(|one| one.id == sold.id && self.extra_left(one, *to).is_none_or(|left| needed <= left))
                 };
-                let moves_to = to.filter(has_room);
-                if let Some(to) = moves_to {
-                    *moved.entry((to, sold.id)).or_default() += quantity;
+                let moves_to = other_date.or(to.filter(|to| self.is_extra_for(sold, *to) || has_room(to)));
+                for sharing in moves_to.into_iter().flat_map(|to| self.sharing_stock(sold.id, to)) {
+                    *moved.entry((sharing, sold.id)).or_default() += quantity;
                 }
                 all.push(FollowingExtra {
                     order: own.id,

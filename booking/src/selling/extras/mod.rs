@@ -18,11 +18,11 @@ use crate::command::{Actor, ExtraQuantity, PlaceHold, SetExtra, text};
 use crate::finance::books::require_organization;
 use crate::finance::money::{Currency, Money};
 use crate::ids::{EventId, ExtraId, OrganizationId, ShowtimeId};
-use crate::limits;
 use crate::selling::orders::lines::{OrderLine, Product};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table, owner};
+use crate::{Added, limits};
 
 pub(crate) mod collecting;
 pub mod following;
@@ -45,13 +45,15 @@ pub struct ExtraDetails {
     pub vat_rate: Option<u32>,
     /// If there are any, the buyer has to choose one. They share the stock.
     pub variants: Vec<Variant>,
-    /// For each showtime; `None` if there is no limit.
+    /// For each showtime or event; `None` if there is no limit.
     pub stock: Option<u32>,
     pub events: Vec<EventId>,
     /// Sales to buyers end this long before the showtime starts. Staff can sell until it is over.
     pub closes_before_start_ms: u64,
     pub is_one_per_ticket: bool,
     pub is_offered: bool,
+    /// Present if it is for all showtimes of an event together, which share its stock.
+    pub is_for_event: Added<(), 13>,
 }
 
 /// It is never deleted, because orders refer to it.
@@ -281,6 +283,24 @@ pub(crate) fn check_one_per_ticket(
 impl State {
     pub fn extra(&self, id: ExtraId) -> Option<&Arc<Extra>> {
         self.extras.all.get(&id)
+    }
+
+    /// Whether an extra that was sold for one showtime is also for `other`.
+    pub fn is_extra_for(&self, sold: &SoldExtra, other: ShowtimeId) -> bool {
+        let event_of = |id| self.showtime(id).map(|showtime| showtime.event);
+        sold.showtime == other || (self.is_for_event(sold.id) && event_of(sold.showtime) == event_of(other))
+    }
+
+    fn is_for_event(&self, id: ExtraId) -> bool {
+        self.extra(id).is_some_and(|extra| extra.details.is_for_event.is_some())
+    }
+
+    /// The showtimes that share an extra's stock with this one, which is among them.
+    pub(crate) fn sharing_stock(&self, extra: ExtraId, showtime: ShowtimeId) -> Vec<ShowtimeId> {
+        match self.showtime(showtime).filter(|_| self.is_for_event(extra)) {
+            Some(own) => self.showtimes_of(own.event).map(|one| one.id).collect(),
+            None => vec![showtime],
+        }
     }
 
     /// Whether even staff can no longer sell anything for a showtime.

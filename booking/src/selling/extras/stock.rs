@@ -2,6 +2,7 @@
 //! that ends or a refund gives it back without any code of its own.
 
 use super::Extra;
+use crate::command::rejection::{Conflict, Rejection};
 use crate::ids::{ExtraId, ShowtimeId};
 use crate::selling::orders::Order;
 use crate::selling::orders::lines::OrderLine;
@@ -50,12 +51,22 @@ pub(super) fn quantity(lines: &[OrderLine], showtime: ShowtimeId, id: ExtraId) -
     same.map(|line| line.quantity).sum()
 }
 
+/// Checks that the stock has all of some extras, none of which are held yet.
+pub(crate) fn check(state: &State, lines: &[OrderLine]) -> Result<(), Rejection> {
+    for sold in lines.iter().filter_map(OrderLine::extra) {
+        let Some(extra) = state.extra(sold.id) else { continue };
+        let wanted: u32 =
+            state.sharing_stock(sold.id, sold.showtime).iter().map(|id| quantity(lines, *id, sold.id)).sum();
+        if let Some(left) = state.extra_left(extra, sold.showtime).filter(|left| wanted > *left) {
+            return Err(Conflict::ExtraSoldOut { extra: extra.details.name.clone(), left }.into());
+        }
+    }
+    Ok(())
+}
+
 /// Whether the extras of an order that holds none of them now are still in stock.
 pub(crate) fn is_available(state: &State, order: &Order) -> bool {
-    order.extras().all(|(_, _, sold)| {
-        let left = state.extra(sold.id).and_then(|extra| state.extra_left(extra, sold.showtime));
-        left.is_none_or(|left| quantity(order.stored_lines(), sold.showtime, sold.id) <= left)
-    })
+    check(state, order.stored_lines()).is_ok()
 }
 
 impl State {
@@ -66,6 +77,8 @@ impl State {
 
     /// `None` if there is no limit.
     pub fn extra_left(&self, extra: &Extra, showtime: ShowtimeId) -> Option<u32> {
-        Some(extra.details.stock?.saturating_sub(self.extra_taken(extra.id, showtime)))
+        let stock = extra.details.stock?;
+        let taken = self.sharing_stock(extra.id, showtime).into_iter().map(|id| self.extra_taken(extra.id, id));
+        Some(stock.saturating_sub(taken.sum()))
     }
 }

@@ -10,6 +10,7 @@ use std::sync::Arc;
 use crate::catalogue::blocks::{self, Block};
 use crate::catalogue::prices::Prices;
 use crate::catalogue::prices::places::PricedPlaces;
+use crate::catalogue::prices::steps::Steps;
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::change::Change;
 use crate::command::rejection::{Rejection, Resource, Violation};
@@ -156,8 +157,9 @@ pub(crate) fn change(
         rules: state.meta().rules_version,
         old: None,
         entitlements: &entitlements,
+        steps: &Steps::new(state, showtime.id, &priced_as.details.prices, Some(&hold.places), cx.now_ms),
     };
-    let mut choice = chooser.choose_within_quotas(state, &showtime, wanted, Some(&hold))?;
+    let mut choice = chooser.choose_within_quotas(state, &showtime, (wanted, who), Some(&hold))?;
     let count = choice.places.count();
     choice.places = with_waiver(state, &hold, choice.places, !adds_places || c.organization.is_some() || is_seller)?;
     // An offer lasts for hours, so it must not grow.

@@ -10,6 +10,7 @@ use crate::catalogue::blocks::Block;
 use crate::catalogue::plans::attribute;
 use crate::catalogue::prices::companions::Companions;
 use crate::catalogue::prices::places::{PerOrder, PricedPlaces, PricedPlacesBuilder, Unit};
+use crate::catalogue::prices::steps::Steps;
 use crate::catalogue::prices::terms::price;
 use crate::catalogue::prices::{PriceTier, Prices, TicketType, quotas};
 use crate::command::rejection::{Rejection, Resource, Violation};
@@ -21,7 +22,7 @@ use crate::selling::inventory::Inventory;
 use crate::selling::memberships::benefits::{Beneficiary, Entitlement, Granting};
 use crate::selling::orders::{Ticket, TicketPlace, terms};
 use crate::selling::promo_codes::redemption::Redemption;
-use crate::selling::{best_available, orphans};
+use crate::selling::{best_available, holders, orphans};
 use crate::state::State;
 use crate::{limits, rules_version};
 
@@ -45,6 +46,7 @@ pub(super) struct Chooser<'a> {
     /// The tickets whose hidden types the hold may have.
     pub(super) old: Option<&'a OldTickets<'a>>,
     pub(super) entitlements: &'a [Entitlement],
+    pub(super) steps: &'a Steps,
 }
 
 /// The places of a hold that is being changed, with the version of the prices that they were held at.
@@ -100,8 +102,10 @@ pub(crate) fn price_as_hold(
         rules: state.meta().rules_version,
         old: None,
         entitlements: &[],
+        steps: &Steps::new(state, showtime.id, &showtime.details.prices, None, now_ms),
     };
-    Ok(chooser.choose_within_quotas(state, showtime, wanted, None)?.places)
+    let who = wanted.beneficiary.as_deref().copied().unwrap_or_default();
+    Ok(chooser.choose_within_quotas(state, showtime, (wanted, who), None)?.places)
 }
 
 /// Who an offer to an address is for, and its places at that person's price. `listed` has their list prices.
@@ -115,7 +119,8 @@ pub(super) fn offer_to(
     let rules = state.meta().rules_version;
     let prices = state.prices_of(showtime.id, listed.prices).unwrap_or_else(|| showtime.details.prices.clone());
     let prices = &*prices;
-    let units: Vec<Unit> = listed.units().map(|unit| unit.with_own_terms(prices, rules)).collect();
+    let mut units: Vec<Unit> = listed.units().map(|unit| unit.with_own_terms(prices, rules)).collect();
+    Steps::new(state, showtime.id, prices, None, now_ms).apply(&mut units, prices, rules);
     let to_places =
         |units: &[Unit]| PricedPlaces::from_units(units, listed.prices, prices, listed.currency, listed.plan);
     // A member gets the ordinary price if a returned place would otherwise be too cheap.
@@ -159,6 +164,7 @@ pub(crate) fn choose_places(
         rules,
         old,
         entitlements: &[],
+        steps: &Steps::default(),
     };
     Ok(chooser.choose(wanted)?.places)
 }
@@ -170,11 +176,20 @@ impl Chooser<'_> {
         &self,
         state: &State,
         showtime: &Showtime,
-        c: &PlaceHold,
+        (c, who): (&PlaceHold, Beneficiary),
         changed: Option<&Hold>,
     ) -> Result<Choice, Rejection> {
         let (held, tied_to) = (changed.map(|hold| &*hold.places), changed.and_then(|hold| hold.replaces.as_ref()));
+        let check_holder = |places: &PricedPlaces, given_up: u32| {
+            let is_kept =
+                changed.is_some_and(|hold| hold.beneficiary() == who && places.count() <= hold.places.count());
+            if self.is_seller || is_kept {
+                return Ok(());
+            }
+            holders::check(state, showtime, who, places.count().saturating_sub(given_up), changed.as_slice())
+        };
         let ordinary = self.choose(c).and_then(|choice| {
+            check_holder(&choice.places, 0)?;
             quotas::check(state, showtime, &[&choice.places], held)?;
             self.check_companions(state, &choice.places, None).map(|()| choice)
         });
@@ -185,6 +200,8 @@ impl Chooser<'_> {
         let order = state.order(replaced.order).filter(|order| order.organization == showtime.organization);
         let old = OldTickets::new(state, order.ok_or(Rejection::NotFound(Resource::Order))?, &replaced.tickets)?;
         let choice = Chooser { old: Some(&old), ..*self }.choose(c)?;
+        let is_here = |ticket: &&Ticket| old.order.part_of(ticket).is_some_and(|part| part.showtime == showtime.id);
+        check_holder(&choice.places, old.tickets.iter().filter(is_here).count() as u32)?;
         quotas::check_exchange(state, showtime, &[&choice.places], held.as_slice(), (old.order, &old.tickets))?;
         self.check_companions(state, &choice.places, Some(&old))?;
         checked(Choice { replaces: Some(replaced.clone()), ..choice })
@@ -242,7 +259,7 @@ impl Chooser<'_> {
         }
         let details = &self.showtime.details;
         let (version, prices) = (self.showtime.prices_version, &*details.prices);
-        let places = if self.redemption.is_none() && self.entitlements.is_empty() {
+        let places = if self.redemption.is_none() && self.entitlements.is_empty() && self.steps.is_empty() {
             let mut basket = PricedPlacesBuilder::with_capacity(seats.len());
             self.units(c, &seats, &mut |unit| _ = basket.push(&unit, prices))?;
             basket.build(version, prices, details.currency, details.plan)
@@ -267,6 +284,7 @@ impl Chooser<'_> {
         let (showtime, prices) = (self.showtime, &*self.showtime.details.prices);
         let mut units = Vec::with_capacity(seats.len());
         self.units(c, seats, &mut |unit| units.push(unit))?;
+        self.steps.clone().apply(&mut units, prices, self.rules);
         if let Some(redemption) = self.redemption {
             redemption.apply_discount(c.id, &mut units, prices, showtime.details.currency)?;
         }
@@ -388,7 +406,8 @@ impl Chooser<'_> {
         let is_allowed = |definition: &TicketType| {
             is_open(definition)
                 || needs_code(definition)
-                || self.entitlements.iter().any(|one| one.scheme.unlocks(&definition.id))
+                || (definition.desk_only.is_none()
+                    && self.entitlements.iter().any(|one| one.scheme.unlocks(&definition.id)))
         };
         let (ticket_type, definition) = if let Some(id) = type_id {
             // A hidden type gets the same error as one that does not exist.
@@ -406,7 +425,7 @@ impl Chooser<'_> {
     }
 
     fn unlocks(&self, tier: &PriceTier, definition: &TicketType) -> bool {
-        self.redemption.is_some_and(|r| r.unlocks(&tier.id, &definition.id))
+        definition.desk_only.is_none() && self.redemption.is_some_and(|r| r.unlocks(&tier.id, &definition.id))
     }
 
     fn voucher_block(&self) -> Option<&Block> {

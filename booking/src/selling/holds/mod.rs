@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::catalogue::plan_migration::Renumbering;
 use crate::catalogue::prices::places::PricedPlaces;
 use crate::catalogue::prices::quotas::TypeCounts;
+use crate::catalogue::prices::steps::Steps;
 use crate::catalogue::{Showtime, blocks};
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
@@ -327,9 +328,10 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
         rules: state.meta().rules_version,
         old: None,
         entitlements: &entitlements,
+        steps: &Steps::new(state, showtime.id, &showtime.details.prices, None, cx.now_ms),
     };
-    let Choice { places, from_block, replaces } = chooser.choose_within_quotas(state, &showtime, c, None)?;
-    let extras = lines::stored(extras::for_hold(state, &showtime, c, &[], &places, chooser.is_seller)?);
+    let Choice { places, from_block, replaces } = chooser.choose_within_quotas(state, &showtime, (c, who), None)?;
+    let extras = lines::stored(extras::for_hold(state, &showtime, c, &[], &places, is_seller)?);
     if let Some(allowance) = allowance {
         allowance.spend(state, cx, c.id, places.count())?;
     }
@@ -377,6 +379,7 @@ pub(crate) fn price_offer(
         rules: FIRST_RULES_VERSION,
         old: None,
         entitlements: &[],
+        steps: &Steps::default(),
     };
     chooser.choose(wanted).map(|choice| choice.places)
 }

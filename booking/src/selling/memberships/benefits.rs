@@ -66,6 +66,8 @@ pub struct Entitlement {
     /// How many more tickets can have the discount or a hidden type.
     pub tickets_left: u32,
     pub has_companion_left: bool,
+    /// Only for a visit card.
+    pub visits_left: Option<u32>,
 }
 
 impl Scheme {
@@ -126,19 +128,26 @@ impl State {
         let kept =
             kept.filter(|one| one.is_kept(self) || (one.membership.is_none() && who.joining == Some(one.scheme)));
         let running = who.customer.into_iter().flat_map(|id| self.running_memberships(id, now_ms));
+        let running = running.sorted_by_key(|one| one.visits.map(|_| one.ends_at_ms));
         let current = running.map(|one| (one.scheme, Some(one.id))).chain(who.joining.map(|scheme| (scheme, None)));
         let current = current.filter_map(|(scheme, membership)| Some(self.scheme(scheme)?.terms(membership)));
         let entitlement = |terms: MemberTerms| {
-            let terms = MemberTerms { benefit: None, is_used: false, amount: 0, ..terms };
+            let visits_left = allowances.visits_left(&terms).map(|left| u32::try_from(left).unwrap_or(0));
+            let waives_fees = terms.waives_fees && visits_left != Some(0);
+            let terms = MemberTerms { benefit: None, is_used: false, amount: 0, waives_fees, ..terms };
             let left = |benefit| u32::try_from(allowances.left(&terms, showtime.id, benefit)).unwrap_or(0);
             Some(Entitlement {
                 scheme: self.scheme(terms.scheme)?.clone(),
                 terms,
                 tickets_left: left(Benefit::Price),
-                has_companion_left: left(Benefit::Companion) > 0,
+                has_companion_left: left(Benefit::Companion) > 0 && visits_left != Some(0),
+                visits_left,
             })
         };
-        kept.chain(current).unique_by(|terms| terms.scheme).filter_map(entitlement).collect()
+        // A card that is used up makes way for the next one.
+        let all =
+            kept.chain(current).sorted_by_key(|terms| allowances.visits_left(terms).is_some_and(|left| left <= 0));
+        all.unique_by(|terms| terms.scheme).filter_map(entitlement).collect()
     }
 }
 

@@ -121,6 +121,7 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order, f
         let mut new = old.as_deref().cloned().unwrap_or_else(|| Membership {
             customer,
             months: sold.months,
+            visits: Added(state.scheme(sold.scheme).and_then(|scheme| *scheme.details.benefits.tickets_in_all)),
             language: order.buyer.language.clone(),
             ..Membership::new(sold.id, (order.organization, sold.scheme), origin)
         });

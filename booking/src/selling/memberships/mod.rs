@@ -85,6 +85,8 @@ pub struct Membership {
     pub period: Added<Period, 12>,
     /// The member has given notice for the end of this period.
     pub is_cancelled: Added<(), 12>,
+    /// For a visit card: the tickets in all that were bought or granted. It starts at once, beside any earlier card.
+    pub visits: Added<u32, 13>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -147,6 +149,7 @@ impl Membership {
             next_step,
             period: Added(None),
             is_cancelled: Added(None),
+            visits: Added(None),
         }
     }
 
@@ -188,7 +191,8 @@ impl Membership {
     fn start(&mut self, state: &State, customer: CustomerId, now_ms: u64) {
         let last = state.last_membership(customer, self.scheme).filter(|last| last.id != self.id);
         let house_ms = state.house_ms(self.organization, now_ms);
-        self.starts_at_ms = last.map_or(house_ms, |last| last.ends_at_ms.max(house_ms));
+        self.starts_at_ms =
+            last.filter(|_| self.visits.is_none()).map_or(house_ms, |last| last.ends_at_ms.max(house_ms));
         *self.period = state.follows(rules_version::PERIODS).then(Period::default);
         self.ends_at_ms = if self.period.is_some() {
             periods::end_after_months(self.starts_at_ms, self.months)

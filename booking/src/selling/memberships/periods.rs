@@ -1,5 +1,5 @@
 //! When memberships give their benefits. A customer's periods in a scheme follow each other without gap or overlap,
-//! and each keeps its length when it moves.
+//! and each keeps its length when it moves. Visit cards run side by side.
 //!
 //! Periods are in *house time*, which is what the clock at the house shows, counted like Unix time. The rules cannot
 //! look up a time zone, because nodes of different versions may disagree about it. So the leader records the offset.
@@ -131,6 +131,7 @@ impl State {
         let restored = |one: &Membership| before_merge(one).filter(|_| cause == Cause::UndoneMerge);
         let own = records.iter().flat_map(|id| self.memberships_of_customer(*id));
         let active = own.filter(|one| one.state == MembershipState::Active && self.follows(rules_version::PERIODS));
+        let active = active.filter(|one| one.visits.is_none());
         let (mut moved, mut last) = (Vec::new(), None);
         for old in active.sorted_by_key(|one| (one.scheme, restored(one).unwrap_or(one.starts_at_ms), one.id)) {
             let (mut new, house_ms) = (Membership::clone(old), self.house_ms(old.organization, now_ms));

@@ -29,6 +29,8 @@ pub struct Benefits {
     pub tickets_per_showtime: u32,
     pub waives_fees: bool,
     pub has_free_companion: bool,
+    /// For a *visit card*: how many tickets can have the discount or a hidden type in all.
+    pub tickets_in_all: Added<u32, 13>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -81,6 +83,7 @@ impl SchemeDetails {
         text::between("vat_rate", self.vat_rate, 0, BASIS_POINTS_WHOLE)?;
         text::between("months", self.months, 1, limits::MEMBERSHIP_MONTHS_MAX)?;
         text::between("tickets_per_performance", *tickets_per_showtime, 1, limits::PLACES_PER_ORDER_MAX)?;
+        text::between("tickets_in_all", self.benefits.tickets_in_all.unwrap_or(1), 1, limits::VISITS_MAX)?;
         text::count("excluded events", excluded_events.len(), 0, limits::EXTRA_EVENTS_MAX)?;
         text::count("ticket types", ticket_types.len(), 0, limits::SCHEME_TICKET_TYPES_MAX)?;
         for id in ticket_types {

@@ -45,7 +45,8 @@ fn unstarted(
 ) -> Result<Membership, Rejection> {
     text::at_most("language", language.unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
     let (months, language) = (scheme.details.months, language.map(Box::from));
-    Ok(Membership { months, language, ..Membership::new(id, (scheme.organization, scheme.id), origin) })
+    let visits = scheme.details.benefits.tickets_in_all;
+    Ok(Membership { months, language, visits, ..Membership::new(id, (scheme.organization, scheme.id), origin) })
 }
 
 pub(crate) fn grant(state: &mut State, cx: &mut Context, c: &GrantMembership) -> Result<MembershipId, Rejection> {

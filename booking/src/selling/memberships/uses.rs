@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::Membership;
 use super::schemes::Benefits;
 use crate::catalogue::prices::places::PricedPlaces;
 use crate::catalogue::prices::terms::{Benefit, MemberTerms};
@@ -106,6 +107,8 @@ pub(crate) struct Allowances<'a> {
     changes: BTreeMap<(Sharer, ShowtimeId, Benefit), i64>,
     /// The part of the changes that [`Self::abandon`] has made.
     abandoned: BTreeMap<(Sharer, ShowtimeId, Benefit), i64>,
+    /// The changes by membership, because each visit card has its own tickets.
+    visits: BTreeMap<(SchemeId, Option<MembershipId>), i64>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -118,7 +121,7 @@ struct Sharer {
 
 impl<'a> Allowances<'a> {
     pub(crate) const fn new(state: &'a State, customer: Option<CustomerId>) -> Self {
-        Self { state, customer, changes: BTreeMap::new(), abandoned: BTreeMap::new() }
+        Self { state, customer, changes: BTreeMap::new(), abandoned: BTreeMap::new(), visits: BTreeMap::new() }
     }
 
     fn sharer(&self, terms: &MemberTerms) -> Sharer {
@@ -131,6 +134,9 @@ impl<'a> Allowances<'a> {
     pub(crate) fn add(&mut self, terms: &MemberTerms, showtime: ShowtimeId, quantity: i64) {
         if let Some(benefit) = terms.used() {
             *self.changes.entry((self.sharer(terms), showtime, benefit)).or_default() += quantity;
+        }
+        if terms.used() == Some(Benefit::Price) {
+            *self.visits.entry((terms.scheme, terms.membership)).or_default() += quantity;
         }
     }
 
@@ -146,12 +152,24 @@ impl<'a> Allowances<'a> {
     pub(crate) fn abandon(&mut self, showtime: ShowtimeId, places: &PricedPlaces) {
         let mut own = Self::new(self.state, self.customer);
         own.give_back(showtime, places);
+        for (key, change) in own.visits {
+            *self.visits.entry(key).or_default() += change;
+        }
         for (key, change) in own.changes {
             *self.changes.entry(key).or_default() += change;
             if self.state.follows(rules_version::BENEFIT_CONDITIONS) {
                 *self.abandoned.entry(key).or_default() += change;
             }
         }
+    }
+
+    /// `None` unless the terms are those of a visit card. One that is being bought has no record yet.
+    pub(crate) fn visits_left(&self, terms: &MemberTerms) -> Option<i64> {
+        let left = match terms.membership.and_then(|id| self.state.membership(id)) {
+            Some(card) => i64::from((*card.visits)?) - i64::from(self.state.visits_used(card.id)),
+            None => (*self.state.scheme(terms.scheme)?.details.benefits.tickets_in_all)?.into(),
+        };
+        Some(left - self.visits.get(&(terms.scheme, terms.membership)).unwrap_or(&0))
     }
 
     /// Negative if the allowance is exceeded.
@@ -163,9 +181,10 @@ impl<'a> Allowances<'a> {
         let counts =
             ids.into_iter().flat_map(|id| state.use_counts().map(|counts| counts.0.get(&(id, showtime, benefit))));
         let allowance = state.scheme(terms.scheme).map_or(0, |scheme| scheme.details.benefits.allowance(benefit));
-        i64::from(allowance)
+        let here = i64::from(allowance)
             - counts.flatten().map(|count| i64::from(*count)).sum::<i64>()
-            - self.changes.get(&(sharer, showtime, benefit)).unwrap_or(&0)
+            - self.changes.get(&(sharer, showtime, benefit)).unwrap_or(&0);
+        self.visits_left(terms).filter(|_| benefit == Benefit::Price).map_or(here, |in_all| here.min(in_all))
     }
 
     /// A use that replaces another is possible even if the allowance has been lowered since.
@@ -197,6 +216,22 @@ pub(crate) fn can_use_again(state: &State, order: &Order) -> bool {
 impl State {
     fn use_counts(&self) -> [&UseCounts; 2] {
         [self.held_uses(), self.ordered_uses()]
+    }
+
+    fn visits_used(&self, id: MembershipId) -> u32 {
+        let uses = self.use_counts().into_iter().flat_map(|counts| counts.of(id));
+        uses.filter(|((.., benefit), _)| *benefit == Benefit::Price).map(|(_, count)| count).sum()
+    }
+
+    /// What is neither held nor sold of a visit card; `None` for any other membership.
+    pub fn visits_left(&self, card: &Membership) -> Option<u32> {
+        Some(card.visits.0?.saturating_sub(self.visits_used(card.id)))
+    }
+
+    /// Whether a ticket takes a visit of a card that could still be used, so that its order must stay in memory.
+    pub(crate) fn counts_visits(&self, terms: &MemberTerms) -> bool {
+        let card = terms.membership.and_then(|id| self.membership(id));
+        card.is_some_and(|card| card.visits.is_some() && card.next_step.is_some())
     }
 
     /// How many tickets have a membership's benefits at each showtime. Archived orders do not count.

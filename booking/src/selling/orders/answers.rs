@@ -10,7 +10,7 @@ use crate::catalogue::prices::Per;
 use crate::catalogue::questions::Question;
 use crate::command::GivenAnswer;
 use crate::command::rejection::{AnswerFault, Rejection, Violation};
-use crate::ids::{EventId, ShowtimeId};
+use crate::ids::{EventId, SeasonTicketId, ShowtimeId};
 use crate::selling::orders::{Order, OrderPart, Ticket};
 use crate::state::State;
 
@@ -64,6 +64,28 @@ fn tickets_at(state: &State, parts: &[OrderPart], event: EventId) -> Vec<(u16, S
     (0..).zip(showtimes).filter(|(_, showtime)| of_event(showtime)).collect()
 }
 
+/// For each ticket of an order, the pass that it is a date of.
+fn passes<'a>(state: &'a State, parts: &'a [OrderPart]) -> impl Iterator<Item = Option<SeasonTicketId>> {
+    parts.iter().flat_map(move |part| {
+        part.places.units().map(move |unit| {
+            let id = part.places.stored_terms(unit.line)?.share?.season_ticket;
+            // A season ticket has no record until its order has been placed.
+            let held = || Some(state.hold(part.hold)?.package.as_ref()?.package);
+            let package = state.season_ticket(id).map(|record| record.seat.package).or_else(held)?;
+            state.is_pass(package).then_some(id)
+        })
+    })
+}
+
+/// The tickets for `event` that share the answers of the one at `nth`: all dates of its pass, or only itself.
+fn sharing(state: &State, parts: &[OrderPart], event: EventId, nth: u16) -> Vec<(u16, ShowtimeId)> {
+    let passes: Vec<_> = passes(state, parts).collect();
+    let pass_of = |number: u16| passes.get(usize::from(number)).copied().flatten();
+    let mut tickets = tickets_at(state, parts, event);
+    tickets.retain(|(number, _)| *number == nth || pass_of(nth).is_some_and(|id| pass_of(*number) == Some(id)));
+    tickets
+}
+
 fn bad_answer(event: EventId, question: &str, ticket: Option<u16>, why: AnswerFault) -> Rejection {
     Rejection::BadAnswer { event, question: question.into(), ticket, why }
 }
@@ -89,13 +111,17 @@ fn set_answer<'a>(
             at_event.iter().find(|(number, _)| *number == ticket).ok_or_else(|| reject(AnswerFault::UnknownTicket))?.0
         }
     };
+    let numbers = match asked_question.question.per {
+        Per::Order => vec![number],
+        Per::Ticket => sharing(state, parts, given.event, number).into_iter().map(|(number, _)| number).collect(),
+    };
     let answer = given.answer.trim();
     if answer.is_empty() {
-        asked_question.answers.remove(&number);
+        asked_question.answers.retain(|number, _| !numbers.contains(number));
     } else if let Some(why) = asked_question.question.answer_fault(answer) {
         return Err(reject(why));
     } else {
-        asked_question.answers.insert(number, answer.into());
+        asked_question.answers.extend(numbers.into_iter().map(|number| (number, answer.into())));
     }
     Ok((&*asked_question.question, number))
 }
@@ -129,7 +155,8 @@ pub(crate) fn collect(
     // Nobody can answer for every evening of a season in advance.
     let of_package = std::cell::LazyCell::new(|| {
         let of_part = |part: &OrderPart| std::iter::repeat_n(part.places.has_shares(), part.places.count() as usize);
-        parts.iter().flat_map(of_part).collect::<Vec<_>>()
+        let all = parts.iter().flat_map(of_part).zip(passes(state, parts));
+        all.map(|(has_share, pass)| has_share && pass.is_none()).collect::<Vec<_>>()
     });
     for asked_question in
         questions_asked.iter().filter(|asked_question| asked_question.question.required && !may_be_missing)
@@ -231,9 +258,12 @@ impl State {
     /// Until when the buyer can change an answer: the start of the first showtime that it concerns, or the time that
     /// staff have set for names. `nth` is the ticket's position.
     pub fn answer_closes_ms(&self, order: &Order, event: EventId, question: &Question, nth: u16) -> Option<u64> {
-        let applies_to = |(ticket, _): &(u16, ShowtimeId)| question.per == Per::Order || *ticket == nth;
-        let showtimes = tickets_at(self, &order.parts, event).into_iter().filter(applies_to);
-        let begins_ms = showtimes.filter_map(|(_, id)| Some(self.showtime(id)?.details.starts_at_ms)).min()?;
+        let tickets = match question.per {
+            Per::Order => tickets_at(self, &order.parts, event),
+            Per::Ticket => sharing(self, &order.parts, event, nth),
+        };
+        let begins_ms =
+            tickets.into_iter().filter_map(|(_, id)| Some(self.showtime(id)?.details.starts_at_ms)).min()?;
         // The time that staff have set last also holds for earlier orders.
         let current = self.event(event).and_then(|event| event.details.questions.iter().find_map(|one| *one.name));
         let minutes = question.name.map_or(0, |own| current.unwrap_or(own).until_minutes_before_start);

@@ -92,11 +92,13 @@ pub(super) fn price(
         Some(order) => order.valid_tickets_at(showtime).count() as u32,
         None => holds.iter().filter(|hold| hold.showtime == showtime).map(|hold| hold.places.count()).sum(),
     };
+    let held = lines.len();
     for id in wanted.extras.iter().map(|(showtime, _)| *showtime).unique() {
         let showtime = state.showtime(id).filter(|_| tickets_at(id) > 0).ok_or(Conflict::ExtraWithoutTicket)?;
         let own = wanted.extras.iter().filter(|(showtime, _)| *showtime == id).map(|(_, extra)| extra);
         lines.extend(Sale { showtime, currency, is_staff: staff.is_some(), held: &[] }.price(state, own)?);
     }
+    extras::stock::check(state, lines.get(held..).unwrap_or_default())?;
     let family = earlier.iter().flat_map(|order| state.with_additions(order));
     let owned = family.flat_map(|order| order.extras().map(|(nth, _, extra)| (extra, order.left_of_line(nth))));
     let owned: Vec<_> = owned.collect();

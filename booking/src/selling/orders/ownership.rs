@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::catalogue::prices::places::PricedPlaces;
-use crate::catalogue::prices::quotas;
+use crate::catalogue::prices::{quotas, steps};
 use crate::catalogue::{ShowtimeState, blocks};
 use crate::finance::gift_vouchers::shop;
 use crate::ids::ShowtimeId;
@@ -103,7 +103,10 @@ pub(crate) fn can_retake_places(state: &State, order: &Order) -> bool {
             return false;
         }
         let together = order.parts.iter().filter(|other| other.showtime == part.showtime).map(|other| &*other.places);
-        if quotas::check(state, showtime, &together.clone().collect::<Vec<_>>(), offered).is_err() {
+        let wanted: Vec<_> = together.clone().collect();
+        if quotas::check(state, showtime, &wanted, offered).is_err()
+            || !steps::have_room(state, showtime, &wanted, offered)
+        {
             return false;
         }
         let own: u32 = together.map(PricedPlaces::count).sum();

@@ -21,6 +21,7 @@ use crate::finance::refunds::resale;
 use crate::ids::{CustomerId, HoldId, OrganizationId, ShowtimeId, UserId};
 use crate::messages;
 use crate::operations::archive::ArchiveKey;
+use crate::selling::holders;
 use crate::selling::holds::{self, Hold, HoldState};
 use crate::selling::orders::draft::OrderDraft;
 use crate::selling::orders::new_lines::{self, SoldBy};
@@ -94,6 +95,8 @@ pub(crate) fn place_as(
     )?;
     if c.organization.is_none() {
         order_holds.iter().try_for_each(|hold| presales::check_still_subscribed(state, hold))?;
+        let known = || linking::known(state, order_holds.first()?.organization, &c.buyer);
+        holders::check_order(state, &order_holds, || customer.or_else(known))?;
     }
     let seller @ SoldBy { organization, currency } = new_lines::seller(state, &order_holds, &wanted, c.organization)?;
     if order_holds.iter().any(|h| h.places.currency != currency) {

@@ -107,6 +107,11 @@ impl Order {
 }
 
 impl State {
+    /// The name that the buyer has given for a pass.
+    pub fn named_on_pass<'o>(&self, order: &'o Order, seat: &SeasonSeat) -> Option<&'o str> {
+        order.tickets_of(seat.id).filter(|_| self.is_pass(seat.package)).find_map(|ticket| order.given_name(ticket))
+    }
+
     /// The package that a ticket was sold in.
     pub fn package_of(&self, order: &Order, ticket: &Ticket) -> Option<&Arc<Package>> {
         self.package(order.season_seat(order.season_ticket_of(ticket)?)?.package)

@@ -40,13 +40,13 @@ use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{CreatePackage, DeletePackage, UpdatePackage, text};
 use crate::finance::money::Currency;
 use crate::ids::{OrganizationId, PackageId, ShowtimeId};
-use crate::limits;
 use crate::selling::exchanges::ExchangeRule;
 use crate::selling::holds;
 use crate::selling::presales::{self, Presale};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table, owner};
+use crate::{Added, limits};
 
 /// Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -90,6 +90,8 @@ pub struct PackageDetails {
     /// Whether it is sold as a contract that is renewed on invoice until the subscriber cancels it.
     pub is_continuing: bool,
     pub presales: Vec<Presale>,
+    /// Present for a *pass*, whose showtimes are of one event. Each of its season tickets has one set of answers.
+    pub is_pass: Added<(), 13>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -130,6 +132,12 @@ impl Index<Package> for PackageIndex {
     }
 }
 
+impl PackageDetails {
+    pub fn can_be_pass(&self, state: &State) -> bool {
+        !self.is_continuing && self.showtimes.iter().filter_map(|id| Some(state.showtime(*id)?.event)).all_equal()
+    }
+}
+
 impl Package {
     /// Checks the details against the showtimes as they are now.
     pub fn check(&self, state: &State) -> Result<(), Rejection> {
@@ -153,6 +161,9 @@ impl Package {
             } else if state.is_example(*id) {
                 return Err(Violation::PackageOfExamples.into());
             }
+        }
+        if details.is_pass.is_some() && !details.can_be_pass(state) {
+            return Err(Violation::PassOfSeveralEvents.into());
         }
         let weights = &details.weights;
         let are_complete = weights.keys().eq(details.showtimes.iter().sorted()) && weights.values().any(|one| *one > 0);
@@ -243,6 +254,10 @@ impl State {
 
     pub fn package_name(&self, id: PackageId) -> &str {
         self.package(id).map_or("", |package| &package.details.name)
+    }
+
+    pub fn is_pass(&self, id: PackageId) -> bool {
+        self.package(id).is_some_and(|package| package.details.is_pass.is_some())
     }
 
     /// The packages of all organizations, oldest first.

@@ -85,7 +85,7 @@ impl ResolvedPrice<'_> {
             let (prices, share) = (&date.details.prices, self.shares.get(nth).copied().unwrap_or(0));
             let single = self.tier_at(date).and_then(|(index, tier)| {
                 let (nth, found) = self.entered.type_in(tier).or_else(|| usual_type(tier))?;
-                Some(prices.ticket_total(index, nth, found.price_at(dates.now_ms)))
+                Some(prices.ticket_total(index, nth, dates.state.price_now(date, index, found, dates.now_ms)))
             });
             (together + prices.without_fees(share), singly + single.unwrap_or(0))
         })
@@ -116,7 +116,13 @@ impl<'a> PackageDates<'a> {
         }
         let known = dates().find_map(|date| entered.type_in(matching_tier(date, tier)?.1));
         let ticket_type = match known {
-            Some((_, known)) => TicketType { hidden: false, early: Vec::new(), quota: Added(None), ..known.clone() },
+            Some((_, known)) => TicketType {
+                hidden: false,
+                early: Vec::new(),
+                quota: Added(None),
+                desk_only: Added(None),
+                ..known.clone()
+            },
             None if entered.name.trim().is_empty() || type_id.is_empty() => {
                 return Err(Violation::PackageTypeUnknown { id: type_id }.into());
             }

@@ -77,7 +77,7 @@ pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinWaitlist) -> Res
     if state.waitlists.entry(c.id).is_some() {
         return Err(Conflict::EntryIdTaken.into());
     }
-    if state.waitlists.list(c.showtime).is_some_and(|list| !list.settings.open) {
+    if !state.is_waitlist_open(&showtime, cx.now_ms) {
         return Err(Conflict::WaitlistClosed.into());
     }
     let full = state.waitlists.waiting_count(c.showtime) as usize >= limits::WAITING_MAX;

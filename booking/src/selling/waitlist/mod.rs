@@ -231,6 +231,8 @@ impl State {
     /// Whether people can join a showtime's waitlist, provided that no suitable seats are free.
     pub fn is_waitlist_open(&self, showtime: &Showtime, now_ms: u64) -> bool {
         self.follows(rules_version::WAITLISTS)
+            // An address on a list proves neither a pass nor a membership.
+            && showtime.details.only_for.is_none()
             && self.waitlists.list(showtime.id).is_none_or(|list| list.settings.open)
             && check_on_sale(self, showtime, now_ms).is_ok()
     }

@@ -39,7 +39,8 @@ fn fault(state: &State, record: &Customer) -> Option<&'static str> {
 
 /// Periods from before rules 12 may overlap until their customer's memberships change.
 fn overlap(state: &State, membership: &Membership) -> Option<String> {
-    let counts = |one: &Membership| one.state == MembershipState::Active && one.period.is_some();
+    let counts =
+        |one: &Membership| one.state == MembershipState::Active && one.period.is_some() && one.visits.is_none();
     let mut own = state.memberships_of_customer(membership.customer.filter(|_| counts(membership))?);
     let other = own.find(|other| {
         (other.scheme == membership.scheme && other.id != membership.id && counts(other))

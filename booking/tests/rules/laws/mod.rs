@@ -7,10 +7,12 @@
 //! - `members`: joining, booking as a member, and refunding the membership
 //! - `money`, `provider`, `world`: the actions that only move money, and what everybody really has
 //! - `restore`: the story goes back to a backup, and staff work through the lost sales
+//! - `limited`: price steps and visit cards, whose prices depend on what has been sold before
 //! - `examples`: single cases with their fair amounts
 
 mod baskets;
 mod examples;
+mod limited;
 mod members;
 mod money;
 mod provider;

@@ -15,7 +15,11 @@ const CODES: [&str; 5] = ["friend", "FRIEND", "press", "block", "nobody"];
 const TYPES: [&str; 4] = ["adult", "child", "vip", "none"];
 
 fn named_ticket_type(rng: &mut Rng, id: &str, now_ms: u64) -> TicketType {
-    let early = rng.one_in(3).then(|| EarlyPrice { until_ms: now_ms + rng.below(200_000), price: amount(rng) });
+    let early = rng.one_in(3).then(|| EarlyPrice {
+        until_ms: now_ms + rng.below(200_000),
+        price: amount(rng),
+        tickets: booking::Added(None),
+    });
     TicketType {
         id: id.into(),
         name: id.into(),

@@ -33,7 +33,11 @@ pub(super) fn add_types(prices: &mut Prices, text: &str) {
         if let Some((id, rest)) = rest.split_once('@') {
             let (until, price) = rest.rsplit_once(':').unwrap();
             let ticket_type = tier.types.iter_mut().find(|t| &*t.id == id).unwrap();
-            ticket_type.early.push(EarlyPrice { until_ms: clock_ms(until), price: cents(price) });
+            ticket_type.early.push(EarlyPrice {
+                until_ms: clock_ms(until),
+                price: cents(price),
+                tickets: booking::Added(None),
+            });
             continue;
         }
         let mut parts = rest.split(':');

@@ -63,6 +63,7 @@ impl BoxOffice {
                 events: vec![EventId(1)],
                 closes_before_start_ms: 0,
                 is_one_per_ticket: id == PARKING,
+                is_for_event: Added(None),
                 is_offered: true,
             };
             self.apply(SetExtra { id, organization: SHOP, expected: None, details }.into_command()).unwrap();

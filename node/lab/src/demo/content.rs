@@ -163,6 +163,8 @@ pub(super) struct DemoEvent {
     /// Whether its tickets go to known customers in small parties, and not to passers-by.
     #[serde(default)]
     pub(super) regulars: bool,
+    #[serde(default)]
+    pub(super) festival: bool,
     /// The number of people on the waitlist of each sold-out showtime.
     #[serde(default)]
     pub(super) waiting: usize,

@@ -4,6 +4,7 @@
 
 mod clerk;
 mod content;
+mod festival;
 mod members;
 mod monitoring;
 mod posters;

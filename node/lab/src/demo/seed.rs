@@ -13,7 +13,7 @@ use super::content::{self, DemoEvent, DemoOrganization, DemoTier, DemoVenue};
 use super::regulars::Regulars;
 use super::renewal::{self, Seasons};
 use super::sales::{PROMO_CODE, SalesPlan};
-use super::{OtherOrganization, members, posters};
+use super::{OtherOrganization, festival, members, posters};
 use crate::local::clock::LaggingClock;
 
 /// Prices are rounded down to a multiple of half a euro.
@@ -134,6 +134,9 @@ impl Seeder {
             }
             if organization.package.as_ref().is_some_and(|package| package.events.contains(&event.title)) {
                 season.extend(showtimes.last().cloned());
+            }
+            if event.festival {
+                festival::seed(&mut self.rest, &event_id, &showtimes, &organization.currency).await?;
             }
             events.insert(event.title.as_str(), (event_id, showtimes));
         }

@@ -46,8 +46,9 @@ pub(crate) fn places_of(parts: &[OrderPart]) -> impl Iterator<Item = (ShowtimeId
 pub(super) fn lowest_price(state: &State, seller: &Order, ticket: &Ticket) -> Option<i64> {
     let showtime = state.showtime_of(seller, ticket).ok()?;
     (*state.event(showtime.event)?.details.resale_same_price)?;
-    let (_, tier) = showtime.tier_of(state.plan(showtime.details.plan)?.category_of(ticket.place)?)?;
-    let full = tier.default_type().map_or(i64::MAX, |(_, found)| found.price_at(state.now_ms()));
+    let (index, tier) = showtime.tier_of(state.plan(showtime.details.plan)?.category_of(ticket.place)?)?;
+    let full =
+        tier.default_type().map_or(i64::MAX, |(_, found)| state.price_now(showtime, index, found, state.now_ms()));
     ticket.line(seller).map(|line| full.min(line.price - line.discount))
 }
 

@@ -105,7 +105,7 @@ impl BoxOffice {
         self.fixture.state.customer_by_email(SHOP, &person(name).email).map(|customer| customer.id)
     }
 
-    fn grant(&mut self, name: &str, scheme: SchemeId) -> CustomerId {
+    pub(crate) fn grant(&mut self, name: &str, scheme: SchemeId) -> CustomerId {
         if self.known(name).is_none() {
             self.apply(CreateCustomer { organization: SHOP, details: details(name) }.into_command()).unwrap();
         }
