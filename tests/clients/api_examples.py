@@ -335,6 +335,17 @@ def scanning(api: Client, showtime: str) -> None:
     expect("already_inside", scan["verdict"], "a scan after the upload")
 
 
+def attendees(api: Client, event: str, showtime: str) -> None:
+    page, heading = "docs/api/tickets-and-scanning.md", "List attendees"
+    for values, count in [((), len(api.get("/orders?limit=100")["items"])), ((event,), 2)]:
+        example = take(page, heading, "http", *values)
+        expect([], api.send(example)["items"], "the items of a day that is still to come")
+        since_long_ago = parse(replace(example, "2030-05-31", "2020-05-31"))[1]
+        expect(count, len(api.get(f"{since_long_ago}&limit=100")["items"]), since_long_ago)
+    added = api.send(take(page, "Add guests", "http", showtime))
+    expect_shown([{"outcome": "added", "tickets": 2}] * 2, added["lines"], "the guest list")
+
+
 def changes(api: Client, showtime: str) -> None:
     page = "docs/api/change-feed-and-webhooks.md"
     deliveries = []
@@ -440,6 +451,7 @@ def main() -> None:
             refunds(api, showtime)
             exchanges(api, event, showtime)
             scanning(api, showtime)
+            attendees(api, event, showtime)
             changes(api, showtime)
             cancellation(api, showtime)
             queue(api, showtime)
