@@ -143,6 +143,7 @@ fn offer_json(showing: &PublicShowtime, url: &str) -> Option<Value> {
         // No value says "not yet", so `validFrom` alone does.
         SaleStatus::Presale | SaleStatus::NotYet | SaleStatus::Paused => None,
         SaleStatus::MembersOnly
+        | SaleStatus::HoldersOnly
         | SaleStatus::CodeOnly
         | SaleStatus::Closed
         | SaleStatus::Postponed

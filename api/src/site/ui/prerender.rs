@@ -13,6 +13,7 @@ use booking::catalogue::images::EventImage;
 use booking::catalogue::{Showtime, Venue};
 use booking::finance::money::Money;
 use booking::identity::organizations::Organization;
+use booking::selling::presales::PresaleGroup;
 use documents::escape::markup;
 use documents::format::Formatter;
 use documents::time::format_local;
@@ -201,6 +202,10 @@ impl Renderer {
             }
             SaleStatus::BoxOffice => self.texts.box_office_only,
             SaleStatus::MembersOnly => self.texts.members_only,
+            SaleStatus::HoldersOnly => {
+                let has_pass = showtime.details.only_for().iter().any(|one| matches!(one, PresaleGroup::Package(_)));
+                if has_pass { self.texts.holders_only } else { self.texts.members_only }
+            }
             SaleStatus::CodeOnly => self.texts.code_only,
             SaleStatus::Paused => self.texts.paused,
             SaleStatus::SoldOut => self.texts.sold_out,

@@ -7248,6 +7248,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/widget": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get what the widget needs to list the programme
+         * @description As for an event. A listed site can then read `/api/v1/search` with this `organization`.
+         */
+        get: operations["get_widget"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/docs": {
         parameters: {
             query?: never;
@@ -9190,6 +9210,13 @@ export interface components {
              * @description Its last day, which ends at midnight in the time zone of the accounting settings.
              */
             valid_until?: string | null;
+            /**
+             * Format: int32
+             * @description Only for a visit card: its tickets in all, and those that are neither held nor sold.
+             */
+            visits?: number | null;
+            /** Format: int32 */
+            visits_left?: number | null;
         };
         CustomerProfile: components["schemas"]["Customer"] & {
             /** @description The last 100 bookings for showtimes that were cancelled or postponed, latest first. */
@@ -9561,6 +9588,8 @@ export interface components {
             number: string;
             /** @description For a ticket sold in another ticket system: the first 16 bytes, in hexadecimal, of the SHA-256 hash of the organization's ID, a newline and the old code (without spaces, in lower case, and without leading zeros if it is a number). */
             old_code?: string | null;
+            /** @description The name of the pass or the subscription that the ticket belongs to. */
+            package_name?: string | null;
             /** @description With `slots`: the ticket's own showtime. */
             showtime?: string | null;
             ticket: string;
@@ -9584,10 +9613,15 @@ export interface components {
             /** @description At most 100. */
             pairs: components["schemas"]["Duplicate"][];
         };
-        /** @description A price that is valid until a certain time. */
+        /** @description A price that ends at `until` or after a number of `tickets`, whichever comes first. It needs at least one of them. Those with only `until` follow each other. A ticket gets one with `tickets` if that is open and cheaper, so a hold can have two prices. */
         EarlyPrice: {
             price: components["schemas"]["Money"];
-            until: components["schemas"]["Time"];
+            /**
+             * Format: int32
+             * @description How many tickets of this tier and type are sold at this price. Holds and unpaid orders count, and a ticket that expires or is refunded can be sold at this price again.
+             */
+            tickets?: number | null;
+            until?: components["schemas"]["Time"] | null;
         };
         Erasure: {
             /** @description The customer's credit. Its codes stay valid. */
@@ -9753,6 +9787,8 @@ export interface components {
             organization_name: string;
             /** @description By their start, without drafts. */
             showtimes: components["schemas"]["ShowtimeFigures"][];
+            /** @description One for each currency in which anything was sold. */
+            statements: components["schemas"]["EventStatement"][];
             title: string;
         };
         EventImage: {
@@ -9810,6 +9846,22 @@ export interface components {
          * @enum {string}
          */
         EventState: "draft" | "published" | "archived";
+        /** @description From what buyers paid to what the tickets brought in. `takings` is `sold` less `refunded`, and `net` is `takings` less `fees`, `extras` and `taxes`. */
+        EventStatement: {
+            extras: components["schemas"]["Money"];
+            /** @description The house's fees. Like `extras`, they are net of refunds and include their own taxes. */
+            fees: components["schemas"]["Money"];
+            net: components["schemas"]["Money"];
+            /** @description With invoices that were written off. */
+            refunded: components["schemas"]["Money"];
+            /** @description With the differences of exchanges. */
+            sold: components["schemas"]["Money"];
+            takings: components["schemas"]["Money"];
+            /** @description VAT and other taxes on the tickets. */
+            taxes: components["schemas"]["Money"];
+            /** @description Their `amount`s add up to `net` and `taxes`. Each date of a pass counts as a ticket, at its share of the price. */
+            ticket_types: components["schemas"]["TicketTypeFigures"][];
+        };
         /** @description What the example consists of. */
         Example: {
             events: string[];
@@ -10002,6 +10054,7 @@ export interface components {
             vat_rate?: number | null;
             /** Format: int64 */
             version: number;
+            whole_event: boolean;
         };
         /** @description Another showtime of the event that people on the waitlist can be, or have been, invited to. */
         ExtraDate: {
@@ -10710,6 +10763,8 @@ export interface components {
             dates: components["schemas"]["HeldDate"][];
             id: string;
             name: string;
+            /** @description `true` if the package is a pass; otherwise absent. */
+            pass?: boolean | null;
             seats: components["schemas"]["HeldSeasonSeat"][];
         };
         HeldSeasonSeat: components["schemas"]["SeasonSeat"] & {
@@ -10775,6 +10830,15 @@ export interface components {
         Holder: {
             email: string;
             name: string;
+        };
+        /** @description Exactly one of `scheme` and `package`. */
+        Holders: {
+            /** @description Of the scheme or the package. Read only. */
+            name?: string | null;
+            /** @description The holders of this pass or subscription. */
+            package?: string | null;
+            /** @description The members of this scheme, and those who join it in the same order. */
+            scheme?: string | null;
         };
         /**
          * @description Who is meant if the e-mail address is known only under other names. By default (`ask`), a membership or a new subscription is refused with the reason `name-differs`, and with the `customers` if the caller is staff or has proved the address. An `other_person` becomes a new customer in that household. `same_person` is refused with `name-needed` if several people have the address.
@@ -11538,8 +11602,18 @@ export interface components {
              * @description With any renewal.
              */
             valid_until: string;
+            /**
+             * Format: int32
+             * @description Only for visit cards: what is left of all that are running.
+             */
+            visits_left?: number | null;
         };
         MemberBenefits: {
+            /**
+             * Format: int32
+             * @description If the caller is among the showtime's `only_for`: how many more tickets they can have, beside those that are held.
+             */
+            holder_tickets_left?: number | null;
             memberships: components["schemas"]["MemberEntitlement"][];
             presale_from?: components["schemas"]["Time"] | null;
             /** @description The showtime's price tiers, including the hidden ticket types that the memberships unlock. */
@@ -11563,6 +11637,11 @@ export interface components {
             tickets: number;
             /** Format: int32 */
             tickets_left: number;
+            /**
+             * Format: int32
+             * @description Only for a visit card: what is left of it over all showtimes.
+             */
+            visits_left?: number | null;
             waives_fees: boolean;
         };
         MemberImport: {
@@ -11587,6 +11666,7 @@ export interface components {
             role: components["schemas"]["Role"];
             /** @description The zone in which the organization counts days. Absent until it has a venue. */
             time_zone?: string | null;
+            uses: components["schemas"]["Uses"];
         };
         /** @description Exactly one of these. */
         MembershipChange: {
@@ -11619,6 +11699,11 @@ export interface components {
             price?: components["schemas"]["Money"] | null;
             /** @description The IDs of hidden ticket types that members can have. */
             ticket_types?: string[];
+            /**
+             * Format: int32
+             * @description Makes it a visit card: only this many tickets in all can have the discount or a hidden type. A refunded one returns. A card keeps the number that it was bought with, and starts at once, beside any earlier card.
+             */
+            tickets_in_all?: number | null;
             /** @description How many tickets for one showtime can have the discount or a hidden type; by default 2. */
             tickets_per_performance?: number;
             /** @description In basis points; 0 for none. Required with a `price`, except to leave a scheme from before 0.7.0 without one. */
@@ -12088,7 +12173,7 @@ export interface components {
             price: components["schemas"]["Money"];
             /**
              * Format: int32
-             * @description For each showtime. By default there is no limit.
+             * @description For each showtime, or with `whole_event` for each event. By default there is no limit.
              */
             stock?: number | null;
             /** @description If there are any, buyers must choose one. They share the stock. */
@@ -12098,6 +12183,8 @@ export interface components {
              * @description In basis points; 0 for none. Required, except to leave an extra from before 0.7.0 without one.
              */
             vat_rate?: number | null;
+            /** @description It is bought once for all showtimes of an event, such as camping. It is sold with one of them, any of the order's tickets for the event collects it, and it is refunded with the last of those. */
+            whole_event?: boolean;
         };
         NewFund: {
             /** @description The amounts to suggest, in minor units. */
@@ -12152,6 +12239,11 @@ export interface components {
             price?: components["schemas"]["Money"] | null;
             /** @description The IDs of hidden ticket types that members can have. */
             ticket_types?: string[];
+            /**
+             * Format: int32
+             * @description Makes it a visit card: only this many tickets in all can have the discount or a hidden type. A refunded one returns. A card keeps the number that it was bought with, and starts at once, beside any earlier card.
+             */
+            tickets_in_all?: number | null;
             /** @description How many tickets for one showtime can have the discount or a hidden type; by default 2. */
             tickets_per_performance?: number;
             /** @description In basis points; 0 for none. Required with a `price`, except to leave a scheme from before 0.7.0 without one. */
@@ -12167,10 +12259,12 @@ export interface components {
             name: string;
             on_sale_from?: components["schemas"]["Time"] | null;
             on_sale_until?: components["schemas"]["Time"] | null;
+            /** @description A pass is for showtimes of one event. That event's questions are asked once for each pass: answer them for any one of its tickets. By default, a package of one event is a pass unless it is `continuing`. */
+            pass?: boolean;
             /** @description Who can buy before `on_sale_from`, and from when. */
             presales?: components["schemas"]["Presale"][];
             prices: components["schemas"]["NewPackagePrice"][];
-            /** @description Whether subscribers can return evenings for resale. By default they can. */
+            /** @description Whether subscribers can return evenings for resale. By default they can, but not the holders of a pass. */
             resale?: boolean;
             showtimes: string[];
             state?: components["schemas"]["PackageState"];
@@ -12347,9 +12441,19 @@ export interface components {
             one_per_ticket: boolean;
             price: components["schemas"]["Money"];
             variants: components["schemas"]["ExtraVariant"][];
+            /** @description Offer it only once to somebody with tickets for several showtimes of the event. */
+            whole_event: boolean;
         };
         OfferedExtras: {
             items: components["schemas"]["OfferedExtra"][];
+        };
+        /** @description A pass, as it is listed beside its event's dates. */
+        OfferedPass: {
+            /** @description How many dates it still includes. */
+            dates: number;
+            id: string;
+            name: string;
+            price_from?: components["schemas"]["Money"] | null;
         };
         /** @description Present if the order can be paid by bank transfer, with the deadline for paying. */
         OfferedTransfer: {
@@ -12735,6 +12839,8 @@ export interface components {
         OrderedSeasonSeat: components["schemas"]["SeasonSeat"] & {
             package: string;
             package_name: string;
+            /** @description `true` if the package is a pass; otherwise absent. */
+            pass?: boolean | null;
             /** @description `true` if it renews a seat right; otherwise absent. */
             renewal?: boolean | null;
             season_ticket: string;
@@ -12868,6 +12974,7 @@ export interface components {
             on_sale_from?: components["schemas"]["Time"] | null;
             on_sale_until?: components["schemas"]["Time"] | null;
             organization: string;
+            pass: boolean;
             presales?: components["schemas"]["Presale"][];
             prices: components["schemas"]["PackagePrice"][];
             /** @description Staff only: why it cannot be sold, even if its `state` is `on_sale`. */
@@ -13558,11 +13665,22 @@ export interface components {
             fees: components["schemas"]["Fee"][];
             taxes: components["schemas"]["Tax"][];
         };
+        /** @description A price that is open now. */
+        PriceStep: {
+            further: components["schemas"]["Money"];
+            /**
+             * Format: int32
+             * @description How many tickets are left at this price; absent for the last.
+             */
+            left?: number | null;
+            total: components["schemas"]["Money"];
+            until?: components["schemas"]["Time"] | null;
+        };
         /** @description Prices for some categories of the plan: either a `price`, or several `ticket_types`. The default ticket type is the first that is not hidden, is not for companions and has no quota. */
         PriceTier: {
             /** @description Names of the plan's categories in this tier. */
             categories: string[];
-            /** @description Prices that replace `price` for a limited time, earliest end first. */
+            /** @description Prices that replace `price` for a time, earliest end first, or for a number of tickets. */
             early_prices?: components["schemas"]["EarlyPrice"][];
             fees?: components["schemas"]["Money"] | null;
             /** @description Unique within the showtime. */
@@ -14446,10 +14564,10 @@ export interface components {
             status: components["schemas"]["SaleStatus"];
         };
         /**
-         * @description Places can be held while it is `open`, `few` (less than a tenth is left) or `box_office` (tickets cannot be paid for online, except with a gift voucher). Sales open later if it is `not_yet`, or `presale`, which is open for others. With `members_only` and `code_only`, every ticket type is hidden. `paused` is for all showtimes, after a restore or while the date is in doubt. `closed` becomes `over` when the showtime has ended too.
+         * @description Places can be held while it is `open`, `few` (less than a tenth is left) or `box_office` (tickets cannot be paid for online, except with a gift voucher). Sales open later if it is `not_yet`, or `presale`, which is open for others. With `members_only` and `code_only`, every ticket type is hidden. With `holders_only`, the visitor is not among the showtime's `only_for`. `paused` is for all showtimes, after a restore or while the date is in doubt. `closed` becomes `over` when the showtime has ended too.
          * @enum {string}
          */
-        SaleStatus: "open" | "few" | "box_office" | "members_only" | "code_only" | "presale" | "not_yet" | "paused" | "sold_out" | "closed" | "postponed" | "cancelled" | "over";
+        SaleStatus: "open" | "few" | "box_office" | "members_only" | "code_only" | "presale" | "not_yet" | "paused" | "sold_out" | "closed" | "postponed" | "cancelled" | "over" | "holders_only";
         Sales: {
             days: components["schemas"]["SalesDay"][];
             time_zone: string;
@@ -14489,6 +14607,8 @@ export interface components {
             name?: string | null;
             /** @description Whether to let the person through. */
             ok: boolean;
+            /** @description The name of the pass or the subscription that the ticket belongs to. */
+            package_name?: string | null;
             /** @description For `wrong_showtime`: the showtime that the ticket is for. */
             showtime?: string | null;
             since?: components["schemas"]["Time"] | null;
@@ -14555,6 +14675,8 @@ export interface components {
             organization: string;
             package: string;
             package_name: string;
+            /** @description `true` if the package is a pass; otherwise absent. */
+            pass?: boolean | null;
             renewal?: components["schemas"]["NextSeatRight"] | null;
             /** @description How many more evenings the subscriber can return for resale. */
             returns_left: number;
@@ -14828,6 +14950,8 @@ export interface components {
             moved_from?: components["schemas"]["Time"] | null;
             on_sale_from?: components["schemas"]["Time"] | null;
             on_sale_until?: components["schemas"]["Time"] | null;
+            /** @description If there are any, only these people can book: one ticket for each pass, or one for a member. Others get the reason `only-for-holders`. Staff can sell to anybody, and there is no waitlist. */
+            only_for?: components["schemas"]["Holders"][];
             organization: string;
             orphan_rule?: components["schemas"]["OrphanRule"];
             /** @description The `orphan_rule` applies until this percentage of places is held or sold; 100 for always. */
@@ -14855,6 +14979,8 @@ export interface components {
             tickets: components["schemas"]["TicketsLeft"];
             /** @description `true` if this is an entry slot; see the event. */
             timed_entry?: boolean | null;
+            /** @description `true` if it has no numbered seats. */
+            unnumbered?: boolean | null;
             venue?: string | null;
             waitlist: components["schemas"]["WaitlistSummary"];
             /** @description Warnings about price tier categories that were matched to the plan's although they were spelled differently. Only returned when you save. */
@@ -14879,6 +15005,8 @@ export interface components {
             max_places_per_order?: number;
             on_sale_from?: components["schemas"]["Time"] | null;
             on_sale_until?: components["schemas"]["Time"] | null;
+            /** @description If there are any, only these people can book: one ticket for each pass, or one for a member. Others get the reason `only-for-holders`. Staff can sell to anybody, and there is no waitlist. */
+            only_for?: components["schemas"]["Holders"][];
             orphan_rule?: components["schemas"]["OrphanRule"];
             /** @description The `orphan_rule` applies until this percentage of places is held or sold; 100 for always. */
             orphan_rule_until_percent?: number;
@@ -14997,6 +15125,7 @@ export interface components {
             max_places_per_order?: number;
             on_sale_from?: components["schemas"]["Time"] | null;
             on_sale_until?: components["schemas"]["Time"] | null;
+            only_for?: components["schemas"]["Holders"][];
             orphan_rule?: components["schemas"]["OrphanRule"];
             orphan_rule_until_percent?: number;
             payment_time_seconds?: number;
@@ -15617,6 +15746,8 @@ export interface components {
              */
             left?: number | null;
             price: components["schemas"]["Money"];
+            /** @description While `price` is an early price: that and the prices of the tickets after it, in their order. */
+            steps?: components["schemas"]["PriceStep"][];
             /** @description ID of the ticket type; absent if the tier has only one. */
             ticket_type?: string | null;
             /** @description What a single ticket costs, including all fees and taxes. */
@@ -15635,7 +15766,9 @@ export interface components {
             companion?: boolean;
             /** @description Who is eligible. */
             description?: string;
-            /** @description Prices that apply for a limited time, earliest end first. */
+            /** @description Only staff can sell it, whatever a voucher or a membership unlocks. It is `hidden` too. */
+            desk_only?: boolean;
+            /** @description Prices that replace `price` for a time, earliest end first, or for a number of tickets. */
             early_prices?: components["schemas"]["EarlyPrice"][];
             /** @description Only visible to staff. Can be sold by staff, or with a voucher that unlocks it. */
             hidden?: boolean;
@@ -15667,6 +15800,21 @@ export interface components {
             name: string;
             /** @description With the fees and taxes of one ticket, before discounts. */
             price: components["schemas"]["Money"];
+        };
+        TicketTypeFigures: {
+            /** @description Net of refunds, with taxes and without fees. */
+            amount: components["schemas"]["Money"];
+            /** Format: int64 */
+            free: number;
+            /** @description Absent for tiers that have only one price. */
+            name?: string | null;
+            /**
+             * Format: int64
+             * @description Those that cost something, with those that exchanges brought and took. Refunded ones are included.
+             */
+            paid: number;
+            /** Format: int64 */
+            refunded: number;
         };
         /** @description The tickets that the public can still get. `sale` says whether sales are open. */
         TicketsLeft: {
@@ -15961,6 +16109,13 @@ export interface components {
         /** @description The token, unless sent as `Authorization: Bearer`. */
         UserinfoForm: {
             access_token?: string | null;
+        };
+        /** @description What an organization has any of, so that its menu can leave out the rest. */
+        Uses: {
+            letters: boolean;
+            memberships: boolean;
+            /** @description Passes do not count. */
+            subscriptions: boolean;
         };
         /** @description The seats that the customer has had most often, or else last. */
         UsualSeats: {
@@ -16531,11 +16686,13 @@ export interface components {
             nodes: string[];
             /** @description The event's organization, for links to its legal notice and terms. */
             organization: string;
+            /** @description The event's passes that are on sale, or will be. */
+            passes?: components["schemas"]["OfferedPass"][];
             payment?: components["schemas"]["PaymentMethod"];
             seller?: components["schemas"]["Seller"] | null;
             /** @description Whether the event's showtimes are entry slots. */
             timed_entry?: boolean | null;
-            /** @description The event's title. */
+            /** @description The event's title, or for the programme the organization's name. */
             title: string;
             /** @description The organization's translations of names, by language. */
             translations?: {
@@ -16675,8 +16832,17 @@ export interface components {
                 "application/json": components["schemas"]["PromoterLink"];
             };
         };
-        /** @description The settings */
+        /** @description The widget's settings */
         "200-13": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Widget"];
+            };
+        };
+        /** @description The settings */
+        "200-14": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16685,7 +16851,7 @@ export interface components {
             };
         };
         /** @description The voucher */
-        "200-14": {
+        "200-15": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16694,7 +16860,7 @@ export interface components {
             };
         };
         /** @description The receipts */
-        "200-15": {
+        "200-16": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16703,7 +16869,7 @@ export interface components {
             };
         };
         /** @description The hold */
-        "200-16": {
+        "200-17": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16712,7 +16878,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-17": {
+        "200-18": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16721,22 +16887,13 @@ export interface components {
             };
         };
         /** @description The letters as a PDF. The second type is for generated clients. */
-        "200-18": {
+        "200-19": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
                 "application/octet-stream": string;
                 "application/pdf": string;
-            };
-        };
-        /** @description The message */
-        "200-19": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Message"];
             };
         };
         /** @description The account */
@@ -16748,8 +16905,17 @@ export interface components {
                 "application/json": components["schemas"]["Account"];
             };
         };
-        /** @description The file */
+        /** @description The message */
         "200-20": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Message"];
+            };
+        };
+        /** @description The file */
+        "200-21": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16758,7 +16924,7 @@ export interface components {
             };
         };
         /** @description An iCalendar file */
-        "200-21": {
+        "200-22": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16767,7 +16933,7 @@ export interface components {
             };
         };
         /** @description The postings */
-        "200-22": {
+        "200-23": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16776,7 +16942,7 @@ export interface components {
             };
         };
         /** @description The profile */
-        "200-23": {
+        "200-24": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16785,7 +16951,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-24": {
+        "200-25": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16794,7 +16960,7 @@ export interface components {
             };
         };
         /** @description The quiet hours */
-        "200-25": {
+        "200-26": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16803,7 +16969,7 @@ export interface components {
             };
         };
         /** @description The retention rule */
-        "200-26": {
+        "200-27": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16812,7 +16978,7 @@ export interface components {
             };
         };
         /** @description The sites */
-        "200-27": {
+        "200-28": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16821,21 +16987,12 @@ export interface components {
             };
         };
         /** @description The newest 16 keys */
-        "200-28": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["TicketKeys"];
-            };
-        };
-        /** @description The renewal */
         "200-29": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Renewal"];
+                "application/json": components["schemas"]["TicketKeys"];
             };
         };
         /** @description A page of orders */
@@ -16847,8 +17004,17 @@ export interface components {
                 "application/json": components["schemas"]["Page_Order"];
             };
         };
-        /** @description Received */
+        /** @description The renewal */
         "200-30": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Renewal"];
+            };
+        };
+        /** @description Received */
+        "200-31": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16857,7 +17023,7 @@ export interface components {
             };
         };
         /** @description The plan */
-        "200-31": {
+        "200-32": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16866,7 +17032,7 @@ export interface components {
             };
         };
         /** @description The defaults */
-        "200-32": {
+        "200-33": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16875,7 +17041,7 @@ export interface components {
             };
         };
         /** @description The schedule */
-        "200-33": {
+        "200-34": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16884,7 +17050,7 @@ export interface components {
             };
         };
         /** @description The season ticket */
-        "200-34": {
+        "200-35": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16893,7 +17059,7 @@ export interface components {
             };
         };
         /** @description Where to get the pass */
-        "200-35": {
+        "200-36": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16902,7 +17068,7 @@ export interface components {
             };
         };
         /** @description The briefing */
-        "200-36": {
+        "200-37": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16911,7 +17077,7 @@ export interface components {
             };
         };
         /** @description Progress of the refunds */
-        "200-37": {
+        "200-38": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16920,21 +17086,12 @@ export interface components {
             };
         };
         /** @description The waitlist */
-        "200-38": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Waitlist"];
-            };
-        };
-        /** @description The settings */
         "200-39": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["StripeSettings"];
+                "application/json": components["schemas"]["Waitlist"];
             };
         };
         /** @description The settings */
@@ -16946,8 +17103,17 @@ export interface components {
                 "application/json": components["schemas"]["AccountingSettings"];
             };
         };
-        /** @description The subscription */
+        /** @description The settings */
         "200-40": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["StripeSettings"];
+            };
+        };
+        /** @description The subscription */
+        "200-41": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16956,7 +17122,7 @@ export interface components {
             };
         };
         /** @description The notes */
-        "200-41": {
+        "200-42": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16965,7 +17131,7 @@ export interface components {
             };
         };
         /** @description With `preview=true`: the plan that would be created */
-        "200-42": {
+        "200-43": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16974,7 +17140,7 @@ export interface components {
             };
         };
         /** @description The views */
-        "200-43": {
+        "200-44": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16983,7 +17149,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-44": {
+        "200-45": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16992,7 +17158,7 @@ export interface components {
             };
         };
         /** @description The pass */
-        "200-45": {
+        "200-46": {
             headers: {
                 [name: string]: unknown;
             };
@@ -17001,7 +17167,7 @@ export interface components {
             };
         };
         /** @description The webhook */
-        "200-46": {
+        "200-47": {
             headers: {
                 [name: string]: unknown;
             };
@@ -17010,7 +17176,7 @@ export interface components {
             };
         };
         /** @description A confirmation page */
-        "200-47": {
+        "200-48": {
             headers: {
                 [name: string]: unknown;
             };
@@ -17019,7 +17185,7 @@ export interface components {
             };
         };
         /** @description The claims */
-        "200-48": {
+        "200-49": {
             headers: {
                 [name: string]: unknown;
             };
@@ -20833,15 +20999,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The widget's settings */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Widget"];
-                };
-            };
+            200: components["responses"]["200-13"];
         };
     };
     get_extras: {
@@ -21156,7 +21314,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-13"];
+            200: components["responses"]["200-14"];
         };
     };
     "put_gift-shop": {
@@ -21175,7 +21333,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-13"];
+            200: components["responses"]["200-14"];
         };
     };
     "get_gift-vouchers": {
@@ -21228,7 +21386,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-14"];
+            200: components["responses"]["200-15"];
         };
     };
     "post_gift-vouchers_gift_block": {
@@ -21250,7 +21408,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-14"];
+            200: components["responses"]["200-15"];
         };
     };
     "get_gift-vouchers_gift_payments": {
@@ -21300,7 +21458,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-15"];
+            200: components["responses"]["200-16"];
         };
     };
     "post_gift-vouchers_gift_replace": {
@@ -21352,7 +21510,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-14"];
+            200: components["responses"]["200-15"];
         };
     };
     "post_gift-vouchers_gift_void": {
@@ -21374,7 +21532,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-14"];
+            200: components["responses"]["200-15"];
         };
     };
     get_holds_hold: {
@@ -21395,7 +21553,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-16"];
+            200: components["responses"]["200-17"];
         };
     };
     delete_holds_hold: {
@@ -21443,7 +21601,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-16"];
+            200: components["responses"]["200-17"];
         };
     };
     post_holds_hold_extend: {
@@ -21461,7 +21619,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-16"];
+            200: components["responses"]["200-17"];
         };
     };
     get_images: {
@@ -21580,7 +21738,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-17"];
+            200: components["responses"]["200-18"];
         };
     };
     "put_invoice-settings": {
@@ -21599,7 +21757,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-17"];
+            200: components["responses"]["200-18"];
         };
     };
     get_invoices: {
@@ -21824,7 +21982,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-18"];
+            200: components["responses"]["200-19"];
         };
     };
     post_letters_posting: {
@@ -22433,7 +22591,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-20"];
         };
     };
     get_months_month: {
@@ -22515,7 +22673,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     get_openapi_json: {
@@ -22749,7 +22907,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
         };
     };
     post_orders_order_cancel: {
@@ -23124,7 +23282,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     post_orders_order_payments: {
@@ -23211,7 +23369,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-15"];
+            200: components["responses"]["200-16"];
         };
     };
     post_orders_order_refunds: {
@@ -23476,7 +23634,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     patch_organizations_organization: {
@@ -23500,7 +23658,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     post_organizations_organization_erasures: {
@@ -23580,7 +23738,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
         };
     };
     get_organizations_organization_example: {
@@ -23684,7 +23842,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     get_organizations_organization_export_progress: {
@@ -24046,7 +24204,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-25"];
         };
     };
     "put_organizations_organization_message-settings": {
@@ -24068,7 +24226,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-25"];
         };
     };
     "get_organizations_organization_payment-method": {
@@ -24118,7 +24276,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-26"];
         };
     };
     "put_organizations_organization_quiet-hours": {
@@ -24140,7 +24298,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-26"];
         };
     };
     get_organizations_organization_retention: {
@@ -24161,7 +24319,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-26"];
+            200: components["responses"]["200-27"];
         };
     };
     put_organizations_organization_retention: {
@@ -24183,7 +24341,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-26"];
+            200: components["responses"]["200-27"];
         };
     };
     get_organizations_organization_sites: {
@@ -24204,7 +24362,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-28"];
         };
     };
     put_organizations_organization_sites: {
@@ -24226,7 +24384,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-28"];
         };
     };
     get_organizations_organization_templates: {
@@ -24491,7 +24649,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-28"];
+            200: components["responses"]["200-29"];
         };
     };
     "post_organizations_organization_ticket-keys": {
@@ -24509,7 +24667,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            201: components["responses"]["200-28"];
+            201: components["responses"]["200-29"];
         };
     };
     get_packages: {
@@ -24674,7 +24832,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-16"];
+            201: components["responses"]["200-17"];
         };
     };
     get_packages_package_letters: {
@@ -24699,7 +24857,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-18"];
+            200: components["responses"]["200-19"];
         };
     };
     get_packages_package_renewal: {
@@ -24720,7 +24878,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-30"];
         };
     };
     put_packages_package_renewal: {
@@ -24742,7 +24900,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-30"];
         };
     };
     delete_packages_package_renewal: {
@@ -25028,7 +25186,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     post_payments_webhook_organization: {
@@ -25050,7 +25208,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     get_payouts: {
@@ -25093,7 +25251,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-32"];
         };
     };
     delete_plans_plan: {
@@ -25270,7 +25428,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-33"];
         };
     };
     "put_price-defaults": {
@@ -25289,7 +25447,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-33"];
         };
     };
     get_renewals: {
@@ -25333,7 +25491,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-34"];
         };
     };
     "put_report-schedule": {
@@ -25352,7 +25510,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-34"];
         };
     };
     get_reports: {
@@ -25714,7 +25872,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-34"];
+            200: components["responses"]["200-35"];
         };
     };
     "post_season-tickets_season_ticket_card": {
@@ -25732,7 +25890,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-34"];
+            200: components["responses"]["200-35"];
         };
     };
     "post_season-tickets_season_ticket_passes": {
@@ -25754,7 +25912,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-35"];
+            200: components["responses"]["200-36"];
         };
     };
     "get_seat-rights": {
@@ -25869,7 +26027,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            201: components["responses"]["200-16"];
+            201: components["responses"]["200-17"];
         };
     };
     "post_seat-rights_right_offer": {
@@ -26519,7 +26677,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-36"];
+            200: components["responses"]["200-37"];
         };
     };
     put_showtimes_showtime_briefing: {
@@ -26541,7 +26699,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-36"];
+            200: components["responses"]["200-37"];
         };
     };
     get_showtimes_showtime_calls: {
@@ -26881,7 +27039,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-16"];
+            201: components["responses"]["200-17"];
         };
     };
     get_showtimes_showtime_messages: {
@@ -26938,7 +27096,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-19"];
+            201: components["responses"]["200-20"];
         };
     };
     post_showtimes_showtime_messages_preview: {
@@ -27199,7 +27357,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-37"];
+            200: components["responses"]["200-38"];
         };
     };
     post_showtimes_showtime_refunds: {
@@ -27221,7 +27379,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-37"];
+            201: components["responses"]["200-38"];
         };
     };
     post_showtimes_showtime_reseat: {
@@ -27414,7 +27572,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     post_showtimes_showtime_waitlist: {
@@ -27462,7 +27620,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     get_showtimes_showtime_waitlist_csv: {
@@ -27662,7 +27820,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-40"];
         };
     };
     post_stripe_keys: {
@@ -27681,7 +27839,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-40"];
         };
     };
     put_stripe_mode: {
@@ -27700,7 +27858,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-40"];
         };
     };
     "post_stripe_test-payment": {
@@ -27748,7 +27906,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-40"];
+            200: components["responses"]["200-41"];
         };
     };
     put_subscriptions_token: {
@@ -27770,7 +27928,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-40"];
+            200: components["responses"]["200-41"];
         };
     };
     get_tasks: {
@@ -28124,7 +28282,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-35"];
+            200: components["responses"]["200-36"];
         };
     };
     post_tickets_ticket_return: {
@@ -28382,7 +28540,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     post_tills_till_movements: {
@@ -28642,7 +28800,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-41"];
+            200: components["responses"]["200-42"];
         };
     };
     put_venues_venue_notes: {
@@ -28664,7 +28822,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-41"];
+            200: components["responses"]["200-42"];
         };
     };
     get_venues_venue_plans: {
@@ -28728,8 +28886,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-42"];
-            201: components["responses"]["200-31"];
+            200: components["responses"]["200-43"];
+            201: components["responses"]["200-32"];
         };
     };
     post_venues_venue_plans_generate: {
@@ -28771,8 +28929,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-42"];
-            201: components["responses"]["200-31"];
+            200: components["responses"]["200-43"];
+            201: components["responses"]["200-32"];
         };
     };
     get_venues_venue_views: {
@@ -28793,7 +28951,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-43"];
+            200: components["responses"]["200-44"];
         };
     };
     put_venues_venue_views: {
@@ -28815,7 +28973,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-43"];
+            200: components["responses"]["200-44"];
         };
     };
     get_vouchers: {
@@ -29142,7 +29300,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-44"];
+            200: components["responses"]["200-45"];
         };
     };
     delete_wallets_apple: {
@@ -29157,7 +29315,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-44"];
+            200: components["responses"]["200-45"];
         };
     };
     get_wallets_apple_downloads_serial: {
@@ -29182,7 +29340,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-45"];
+            200: components["responses"]["200-46"];
         };
     };
     get_wallets_apple_v1_devices_device_registrations_pass_type: {
@@ -29345,7 +29503,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-45"];
+            200: components["responses"]["200-46"];
         };
     };
     put_wallets_google: {
@@ -29364,7 +29522,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-44"];
+            200: components["responses"]["200-45"];
         };
     };
     delete_wallets_google: {
@@ -29379,7 +29537,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-44"];
+            200: components["responses"]["200-45"];
         };
     };
     get_webhooks: {
@@ -29457,7 +29615,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-46"];
+            200: components["responses"]["200-47"];
         };
     };
     delete_webhooks_webhook: {
@@ -29499,7 +29657,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-46"];
+            200: components["responses"]["200-47"];
         };
     };
     get_webhooks_webhook_deliveries: {
@@ -29644,6 +29802,26 @@ export interface operations {
                 };
                 content?: never;
             };
+        };
+    };
+    get_widget: {
+        parameters: {
+            query?: {
+                /** @description By default the first that has listed the page's origin or, without one, the oldest */
+                organization?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-13"];
         };
     };
     get_docs: {
@@ -29841,7 +30019,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-47"];
+            200: components["responses"]["200-48"];
         };
     };
     post_oauth_logout: {
@@ -29857,7 +30035,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-47"];
+            200: components["responses"]["200-48"];
         };
     };
     post_oauth_revoke: {
@@ -29915,7 +30093,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-48"];
+            200: components["responses"]["200-49"];
         };
     };
     post_oauth_userinfo: {
@@ -29931,7 +30109,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-48"];
+            200: components["responses"]["200-49"];
         };
     };
     get_problems_code: {
