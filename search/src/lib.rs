@@ -23,6 +23,7 @@
 //! - `query`, `matching`, `find`: parsing a query, matching its text, and filtering and paging the results
 //! - `highlight`, `suggest`: highlighting and suggestions
 //! - `customers`, `orders`: separate indexes for staff, which are only ever in memory
+//! - `surnames`: sorting people
 //! - `availability`, `cache`: free places, and cached results
 
 mod analyzer;

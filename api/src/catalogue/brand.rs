@@ -158,9 +158,12 @@ pub(crate) struct BrandJson {
     /// Whether a fund is open. Read only.
     #[serde(skip_serializing_if = "Option::is_none")]
     takes_donations: Option<bool>,
-    /// Whether a package is on sale or soon will be. Read only.
+    /// Whether a package other than a pass is on sale or soon will be. Read only.
     #[serde(skip_serializing_if = "Option::is_none")]
     sells_packages: Option<bool>,
+    /// The same for passes. Read only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sells_passes: Option<bool>,
     /// Whether it has a continuing package, for which the pages must always show a way to cancel. Read only.
     #[serde(skip_serializing_if = "Option::is_none")]
     sells_continuing: Option<bool>,
@@ -230,14 +233,27 @@ fn brand_response(app: &App, state: &State, id: OrganizationId) -> Option<Result
     let sells_gifts = state.gift_shop(id).is_some_and(|shop| shop.is_offered).then_some(true);
     let takes_donations = state.funds_of(id).any(|fund| fund.details.is_offered).then_some(true);
     let sells_memberships = state.schemes_of(id).any(|scheme| scheme.is_sold_online()).then_some(true);
-    let sells_packages = state.packages_of(id).any(|one| is_offered(state, one, app.now_ms())).then_some(true);
+    let sells = |is_pass| {
+        let mut own = state.packages_of(id).filter(|one| one.details.is_pass.is_some() == is_pass);
+        own.any(|one| is_offered(state, one, app.now_ms())).then_some(true)
+    };
+    let [sells_packages, sells_passes] = [false, true].map(sells);
     let is_continuing = |one: &Arc<Package>| one.details.is_continuing && one.details.state != PackageState::Draft;
     let sells_continuing = state.packages_of(id).any(is_continuing).then_some(true);
-    let has_packages = state.packages_of(id).any(|one| one.details.state != PackageState::Draft);
+    let has_packages =
+        state.packages_of(id).any(|one| one.details.state != PackageState::Draft && one.details.is_pass.is_none());
     let has_contracts = (has_packages || state.schemes_of(id).any(|one| one.details.price.is_some())).then_some(true);
     let mut variant = images::etag_variant(organization.brand.images(), state);
-    let flags = [sells_gifts, takes_donations, sells_memberships, sells_packages, sells_continuing, has_contracts];
-    for letter in flags.into_iter().zip("gdmpct".chars()).filter_map(|(flag, letter)| flag.map(|_| letter)) {
+    let flags = [
+        sells_gifts,
+        takes_donations,
+        sells_memberships,
+        sells_packages,
+        sells_continuing,
+        has_contracts,
+        sells_passes,
+    ];
+    for letter in flags.into_iter().zip("gdmpcts".chars()).filter_map(|(flag, letter)| flag.map(|_| letter)) {
         variant.get_or_insert_default().push(letter);
     }
     let wallets = Some(wallets::offered_platforms(app, state, id)).filter(|offered| !offered.is_empty());
@@ -255,6 +271,7 @@ fn brand_response(app: &App, state: &State, id: OrganizationId) -> Option<Result
         sells_memberships,
         takes_donations,
         sells_packages,
+        sells_passes,
         sells_continuing,
         has_contracts,
         wallets,

@@ -14,6 +14,7 @@ pub const OF_API: &[&str] = &[
     "changed-meanwhile",
     "contract-running",
     "country-not-served",
+    "early-price-without-end",
     "empty-series",
     "event-incomplete",
     "export-running",

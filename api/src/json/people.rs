@@ -166,14 +166,18 @@ pub(crate) fn parse_buyer(body: &BuyerJson) -> Result<Buyer, Problem> {
     })
 }
 
-/// Sorts in the alphabet of the country of the organization's first venue.
+/// The language in whose alphabet an organization sorts people: that of its first venue's country.
+pub(crate) fn sorting_language(state: &booking::State, organization: booking::ids::OrganizationId) -> String {
+    let venue = state.venues().find(|venue| venue.organization == organization);
+    let language = venue.and_then(|venue| search::surnames::language_of(&venue.details.country));
+    language.as_deref().unwrap_or("en").to_owned()
+}
+
 pub(crate) fn sort_by_surname<T>(
     state: &booking::State,
     organization: booking::ids::OrganizationId,
     people: &mut [T],
     name: impl Fn(&T) -> &str,
 ) {
-    let venue = state.venues().find(|venue| venue.organization == organization);
-    let language = venue.and_then(|venue| search::surnames::language_of(&venue.details.country));
-    search::surnames::sort(people, language.as_deref().unwrap_or("en"), name);
+    search::surnames::sort(people, &sorting_language(state, organization), name);
 }

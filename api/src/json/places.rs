@@ -6,6 +6,7 @@ use booking::catalogue::prices::places::{Line, PricedPlaces, PricedSeat};
 use booking::catalogue::prices::reductions::Reason;
 use booking::catalogue::prices::terms::{Benefit, CapReason};
 use booking::finance::money::Currency;
+use booking::ids::PackageId;
 use booking::selling::inventory::{Cell, Inventory};
 use booking::selling::orders::{OrderPart, TicketPlace};
 use documents::receipt::{Fee, Receipt, Reduction, Tax};
@@ -188,8 +189,8 @@ pub(crate) fn total(places: &PricedPlaces) -> MoneyJson {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Reduction)]
 pub(crate) struct ReductionJson {
-    /// `voucher`, `package`, `membership`, `free_places`, `waived_difference`, `price_promise` or `other`. Treat any
-    /// further reason as `other`.
+    /// `voucher`, `package`, `pass`, `membership`, `free_places`, `waived_difference`, `price_promise` or `other`.
+    /// Treat any further reason as `other`.
     reason: &'static str,
     /// The code of a voucher.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -235,6 +236,17 @@ pub(crate) struct ReceiptJson {
     fees: Vec<FeeLine>,
     taxes: Vec<TaxLine>,
     total: MoneyJson,
+}
+
+impl ReceiptJson {
+    /// A ticket's share does not say whether its package is a pass, so the caller names the `packages`.
+    pub(crate) fn of_packages(mut self, state: &State, packages: impl IntoIterator<Item = PackageId>) -> Self {
+        let saving = self.reductions.iter_mut().find(|one| one.reason == reason_name(Reason::Package));
+        if let Some(saving) = saving.filter(|_| packages.into_iter().all(|id| state.is_pass(id))) {
+            saving.reason = "pass";
+        }
+        self
+    }
 }
 
 pub(crate) fn receipt(view: &ShowtimeView, places: &PricedPlaces) -> ReceiptJson {

@@ -19,8 +19,8 @@ use crate::json::public_price;
 use crate::json::time::Time;
 
 /// A price that ends at `until` or after a number of `tickets`, whichever comes first. It needs at least one of them.
-/// Those with only `until` follow each other. A ticket gets one with `tickets` if that is open and cheaper, so a hold can
-/// have two prices.
+/// Those with only `until` follow each other. A ticket gets one with `tickets` if that is open and cheaper, so a hold
+/// can have two prices.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = EarlyPrice)]
@@ -448,15 +448,16 @@ pub(crate) struct TicketPriceJson {
     steps: Vec<StepJson>,
 }
 
-/// A price that is open now.
+/// A price that is open now, or follows one that has only a date.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = PriceStep)]
 struct StepJson {
+    price: MoneyJson,
     total: MoneyJson,
     further: MoneyJson,
     #[serde(skip_serializing_if = "Option::is_none")]
     until: Option<Time>,
-    /// How many tickets are left at this price; absent for the last.
+    /// How many tickets are left at this price, if it has a number of them.
     #[serde(skip_serializing_if = "Option::is_none")]
     left: Option<u32>,
 }
@@ -507,9 +508,13 @@ pub(crate) fn current_prices(
         let offered = (0_u16..).zip(&tier.types).filter(|(_, ticket_type)| is_visible(tier, ticket_type));
         let price = |(nth, ticket_type): (u16, &TicketType)| {
             let cost = |price, is_additional| money(details.prices.ticket_cost(index, nth, price, is_additional));
-            let open = state.open_prices(showtime, index, ticket_type, now_ms);
+            let mut open = state.open_prices(showtime, index, ticket_type, now_ms);
+            if let Some(end_ms) = open.last().and_then(|last| last.until_ms) {
+                open.extend(state.open_prices(showtime, index, ticket_type, end_ms).pop());
+            }
             let price = open.first().map_or(ticket_type.price, |first| first.price);
             let step = |one: &OpenPrice| StepJson {
+                price: money(one.price),
                 total: cost(one.price, false),
                 further: cost(one.price, true),
                 until: one.until_ms.map(Time),

@@ -119,10 +119,6 @@ pub const PAYMENT_TIME_MAX_MS: u64 = 7_200_000;
 pub const RESEATS_MAX: usize = 200;
 /// How many times a ticket can be transferred or reissued.
 pub const TRANSFERS_PER_TICKET_MAX: u16 = 20;
-/// The lines of a guest list that are added together.
-pub const GUESTS_AT_ONCE_MAX: usize = 500;
-/// In one line of a guest list.
-pub const TICKETS_PER_GUEST_MAX: u32 = 100;
 /// Characters in a staff note on an order, and in a briefing.
 pub const NOTE_CHARS_MAX: usize = 2_000;
 /// Scans that are kept with a ticket. Beyond this the oldest is dropped, unsuccessful scans first.

@@ -19,8 +19,8 @@ use crate::selling::availability::tier_counts;
 /// Places can be held while it is `open`, `few` (less than a tenth is left) or `box_office` (tickets cannot be paid for
 /// online, except with a gift voucher). Sales open later if it is `not_yet`, or `presale`, which is open for others.
 /// With `members_only` and `code_only`, every ticket type is hidden. With `holders_only`, the visitor is not among the
-/// showtime's `only_for`. `paused` is for all showtimes, after a restore or while the date is in doubt. `closed` becomes
-/// `over` when the showtime has ended too.
+/// showtime's `only_for`. `paused` is for all showtimes, after a restore or while the date is in doubt. `closed`
+/// becomes `over` when the showtime has ended too.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum SaleStatus {

@@ -193,8 +193,8 @@ struct OwedJson {
 }
 
 /// Money received and paid out. Received − paid out + `chargebacks` = takings − imported + donations − `losses` +
-/// `rounding` + `refunds_due` + `gift_vouchers` − `unpaid_invoices`. The last three are changes during the period; `owed`
-/// has their balances at the end of the period.
+/// `rounding` + `refunds_due` + `gift_vouchers` − `unpaid_invoices`. The last three are changes during the period;
+/// `owed` has their balances at the end of the period.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = MoneyReport)]
 struct PaymentsJson {

@@ -93,6 +93,8 @@ pub(crate) struct StaffRoleJson {
     /// The zone in which the organization counts days. Absent until it has a venue.
     #[serde(skip_serializing_if = "Option::is_none")]
     time_zone: Option<String>,
+    /// The language in whose alphabet it sorts people, such as `de`.
+    language: String,
     uses: UsesJson,
 }
 
@@ -144,6 +146,7 @@ pub(crate) fn account_json(app: &App, state: &booking::State, user: &User) -> Ac
             role: RoleJson::from_role(*role),
             other_register,
             time_zone,
+            language: people::sorting_language(state, *id),
             uses,
         })
     });

@@ -1,12 +1,13 @@
 //! `/api/v1/attendees`: everybody who has a valid ticket for a showtime or an event, by surname.
 
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use axum::extract::State as AxumState;
 use axum::response::{IntoResponse, Response};
 use booking::State;
-use booking::ids::{EventId, OrderId, OrganizationId, ShowtimeId, TicketId};
+use booking::ids::{EventId, OrderId, OrganizationId, PlanId, ShowtimeId, TicketId};
 use booking::selling::door::Direction;
 use booking::selling::orders::{BookingReference, Order, Ticket, TicketNumber};
 use documents::excel::ExcelWriter;
@@ -112,6 +113,9 @@ struct Row<'a> {
     showtime: ShowtimeId,
 }
 
+/// By plan and version of the prices, which nearly all orders share. They only serve for names and labels.
+type Views = BTreeMap<(ShowtimeId, PlanId, u32), ShowtimeView>;
+
 struct Attendees<'a> {
     state: &'a State,
     event: EventId,
@@ -129,10 +133,9 @@ impl<'a> Attendees<'a> {
         let event = event.ok_or_else(|| Kind::NotFound.problem())?.id;
         let wanted = filter.q.as_deref().map(NameQuery::new);
         let is_wanted = |row: &Row<'_>| {
+            let mut names = [row.name, &row.order.buyer.name].into_iter().dedup();
             filter.arrived_since.is_none_or(|since| row.ticket.arrived_at_ms().is_some_and(|at_ms| since.0 <= at_ms))
-                && wanted
-                    .as_ref()
-                    .is_none_or(|wanted| wanted.matches(row.name) || wanted.matches(&row.order.buyer.name))
+                && wanted.as_ref().is_none_or(|wanted| names.any(|name| wanted.matches(name)))
         };
         let mut rows = Vec::new();
         for showtime in showtimes {
@@ -166,15 +169,13 @@ impl<'a> Attendees<'a> {
         lines.filter(|(left, _)| *left > 0).map(|(left, name)| format!("{left} × {name}")).collect()
     }
 
-    /// Nearly all orders share one plan and one set of prices, so `views` has those that were used before.
-    fn json(&self, row: Row<'a>, views: &mut Vec<ShowtimeView>) -> Option<AttendeeJson<'a>> {
+    fn json(&self, row: Row<'a>, views: &mut Views) -> Option<AttendeeJson<'a>> {
         let Row { order, ticket, nth, name, showtime } = row;
         let (part, line) = order.part_of(ticket).zip(ticket.line(order))?;
-        let fits = |view: &ShowtimeView| view.showtime.id == showtime && view.matches(&part.places);
-        if !views.iter().any(fits) {
-            views.push(ShowtimeView::for_places(self.state, showtime, &part.places)?);
-        }
-        let view = views.iter().find(|view| fits(view))?;
+        let view = match views.entry((showtime, part.places.plan, part.places.prices)) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(ShowtimeView::for_places(self.state, showtime, &part.places)?),
+        };
         let asked = order.questions.iter().filter(|asked| asked.event == self.event && asked.question.name.is_none());
         let season_seat = order.season_ticket_of(ticket).and_then(|id| order.season_seat(id));
         let booking_reference = order.booking_reference();
@@ -199,7 +200,7 @@ impl<'a> Attendees<'a> {
     }
 
     fn page(&self, query: &ListQuery) -> Result<ListJson<'a>, Problem> {
-        let (page, mut views) = (query.short_page(self.rows.iter().copied())?, Vec::new());
+        let (page, mut views) = (query.short_page(self.rows.iter().copied())?, Views::new());
         Ok(ListJson {
             questions: self.questions(),
             total: self.rows.len(),
@@ -230,7 +231,7 @@ impl<'a> Attendees<'a> {
     }
 
     fn file(&self, locale: Locale, format: Format) -> Result<Vec<u8>, Problem> {
-        let (texts, questions, mut views) = (&locale.texts.orders.columns, self.questions(), Vec::new());
+        let (texts, questions, mut views) = (&locale.texts.orders.columns, self.questions(), Views::new());
         let own = [
             texts.name,
             texts.date,

@@ -71,8 +71,8 @@ pub(crate) struct ExtraBody {
     /// Allows no more of it than tickets. This is checked only when the extra is bought, and when its hold shrinks.
     #[serde(default)]
     one_per_ticket: bool,
-    /// It is bought once for all showtimes of an event, such as camping. It is sold with one of them, any of the order's
-    /// tickets for the event collects it, and it is refunded with the last of those.
+    /// It is bought once for all showtimes of an event, such as camping. It is sold with one of them, any of the
+    /// order's tickets for the event collects it, and it is refunded with the last of those.
     #[serde(default)]
     whole_event: bool,
     /// False takes it off sale. An extra cannot be deleted.

@@ -138,7 +138,8 @@ struct BenefitsJson {
     presale_from: Option<Time>,
     /// For this member or subscriber.
     sale: Sale,
-    /// If the caller is among the showtime's `only_for`: how many more tickets they can have, beside those that are held.
+    /// If the caller is among the showtime's `only_for`: how many more tickets they can have, beside those that are
+    /// held.
     #[serde(skip_serializing_if = "Option::is_none")]
     holder_tickets_left: Option<u32>,
     memberships: Vec<EntitlementJson>,

@@ -75,7 +75,8 @@ pub(crate) struct AnsweredQuestionJson<'a> {
     question: QuestionJson,
     /// The answers that were given; a ticket without an answer has no item.
     answers: Vec<AnswerJson<'a>>,
-    /// Only for a name: until when the buyer can change it, for each ticket in the order. Null for those of other events.
+    /// Only for a name: until when the buyer can change it, for each ticket in the order. Null for those of other
+    /// events.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     closes_at: Vec<Option<Time>>,
 }

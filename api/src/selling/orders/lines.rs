@@ -57,6 +57,9 @@ pub(crate) struct LineJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     showtime: Option<ShowtimeId>,
+    /// `true` if the extra is for all showtimes of that event; otherwise absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    whole_event: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     collected_at: Option<Time>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -73,7 +76,7 @@ pub(crate) struct LineJson {
 }
 
 impl LineJson {
-    pub(crate) fn new(position: u16, line: &OrderLine, currency: Currency) -> Self {
+    fn new(position: u16, line: &OrderLine, currency: Currency) -> Self {
         let extra = line.extra();
         Self {
             line: position,
@@ -87,6 +90,7 @@ impl LineJson {
             extra: extra.map(|extra| extra.id),
             variant: extra.and_then(|extra| Some(extra.variant.as_ref()?.to_string())),
             showtime: line.showtime(),
+            whole_event: extra.and_then(|extra| extra.is_for_event.map(|()| true)),
             collected_at: extra.and_then(|extra| Some(Time(extra.collected?.0))),
             fund: if let Product::Donation { fund, .. } = line.product { Some(fund) } else { None },
             instead_of: line.instead_of(),

@@ -140,14 +140,14 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: WriteRequest) 
     });
     let credit =
         request.caller.proved().into_iter().flat_map(|own| CreditJson::of_account(&state, &own.user, organization));
+    let receipt =
+        Receipt::for_parts(&state, total.currency, &parts).ok_or_else(|| Kind::NotFound.problem())?.with_lines(&lines);
+    let packages = parts.iter().filter_map(|part| Some(state.hold(part.hold)?.package.as_ref()?.package));
     let options = OptionsJson {
         credit: credit.filter(|credit| credit.balance.currency == total.currency).collect(),
         asks_for_consent: !state.customer_settings(organization).hides_consent_box,
         total: total.into(),
-        receipt: Receipt::for_parts(&state, total.currency, &parts)
-            .ok_or_else(|| Kind::NotFound.problem())?
-            .with_lines(&lines)
-            .into(),
+        receipt: ReceiptJson::from(receipt).of_packages(&state, packages),
         lines: LineJson::all(&lines, total.currency),
         waiver: staff.and(waiver.as_ref()).map(WaiverJson::new),
         discount: discount.map(money),

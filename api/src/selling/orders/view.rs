@@ -422,6 +422,8 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     let (text_messages_to, is_stopped) = text_messages(&state, order);
     let exchange_payment = exchanges::payment(app, &state, order);
     let lines = LineJson::of_order(app, &state, order, viewer);
+    let packages = order.season_seats().iter().map(|seat| seat.package);
+    let receipt = ReceiptJson::from(Receipt::for_order(order, showtimes)).of_packages(&state, packages);
     let additions = AdditionJson::all(app, &state, order, viewer);
     let status = OrderStatusJson::new(&state, order);
     let next = NextSteps::new(&state, order, app.now_ms());
@@ -438,7 +440,7 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     if let Some(state) = for_staff {
         add_provider_details(state, order, &mut payments);
     }
-    let (receipt, campaign) = (Receipt::for_order(order, showtimes).into(), order.campaign.as_ref().filter(|_| staff));
+    let campaign = order.campaign.as_ref().filter(|_| staff);
     let history = order.history.iter().filter(|(.., order_step)| staff || is_for_buyers(order_step));
     let json = OrderJson {
         id: order.id,

@@ -133,7 +133,11 @@ impl HeldPackage {
             dates: all.iter().zip(&views).map(|(one, view)| date(state, one, view, seats)).collect(),
         };
         let receipt = Receipt::for_all(hold.places.currency, views.iter().zip(all.iter().map(|one| &*one.places)));
-        Some(Self { json, total: money(receipt.total), receipt: receipt.into() })
+        Some(Self {
+            json,
+            total: money(receipt.total),
+            receipt: ReceiptJson::from(receipt).of_packages(state, [link.package]),
+        })
     }
 }
 

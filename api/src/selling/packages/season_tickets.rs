@@ -237,7 +237,7 @@ impl Loaded {
             organization: record.organization,
             order: order.id,
             booking_reference: order.booking_reference(),
-            name: &order.buyer.name,
+            name: state.named_on_pass(order, seat).unwrap_or(&order.buyer.name),
             customer: record.customer.filter(|_| is_staff).and_then(|id| Some(state.customer(id)?.id)),
             state: match record.state {
                 SeasonTicketState::Pending => StateJson::Pending,

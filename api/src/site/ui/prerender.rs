@@ -219,8 +219,14 @@ impl Renderer {
     /// The link to the queue or to the seats; empty if there is nothing to book.
     fn booking_link(&self, showing: &PublicShowtime, class: &str, label: &str) -> String {
         let (id, status) = (showing.showtime.id, showing.sale.status);
-        let has_seat_page =
-            matches!(status, SaleStatus::Open | SaleStatus::Few | SaleStatus::MembersOnly | SaleStatus::CodeOnly);
+        let has_seat_page = matches!(
+            status,
+            SaleStatus::Open
+                | SaleStatus::Few
+                | SaleStatus::MembersOnly
+                | SaleStatus::HoldersOnly
+                | SaleStatus::CodeOnly
+        );
         if showing.has_queue && status.has_sale() {
             let plain = if self.has_web_ui { "" } else { "/plain" };
             format!("<a class=\"{class}\" href=\"/q/{id}{plain}\">{}</a>", self.texts.join_queue)
@@ -262,7 +268,7 @@ impl Renderer {
         )
     }
 
-    fn date_row(&self, showing: &PublicShowtime, is_slot: bool) -> String {
+    fn date_row(&self, showing: &PublicShowtime, has_seats: bool) -> String {
         let details = &showing.showtime.details;
         let price = self.price(showing.tickets, self.texts.price_from);
         let shortage = self.shortage(showing.tickets).map(str::to_owned);
@@ -281,7 +287,7 @@ impl Renderer {
             self.booking_link(
                 showing,
                 "button small",
-                if is_slot { self.texts.choose_tickets } else { self.texts.choose_seats }
+                if has_seats { self.texts.choose_seats } else { self.texts.choose_tickets }
             )
         )
     }
@@ -321,7 +327,8 @@ impl Renderer {
             self.texts.dates
         );
         let listed = coming.iter().take(if has_slots { SLOTS_MAX } else { SHOWTIMES_MAX });
-        page.html.extend(listed.map(|showing| self.date_row(showing, has_slots)));
+        let has_seats = |plan| !has_slots && state.plan(plan).is_some_and(|plan| !plan.seats.is_empty());
+        page.html.extend(listed.map(|showing| self.date_row(showing, has_seats(showing.showtime.details.plan))));
         let note = if coming.is_empty() { self.texts.no_dates } else { self.texts.fees_included };
         let _ = write!(page.html, "</ol><p class=\"rule\">{note}</p>");
         page.add_section(self.texts.about, details.description_in(self.texts.language));

@@ -235,7 +235,9 @@ async fn add_gift_shop(app: &App, id: OrganizationId, content: &mut PageContent)
 async fn add_package(app: &App, id: PackageId, content: &mut PageContent) {
     let package = app.cluster.state().package(id).cloned();
     let Some(package) = package.filter(|package| package.details.state != PackageState::Draft) else { return };
-    content.set_title(&package.details.name, "The same seat for a whole season.");
+    let is_pass = package.details.is_pass.is_some();
+    let summary = if is_pass { "One pass for several dates." } else { "The same seat for a whole season." };
+    content.set_title(&package.details.name, summary);
     add_branding(app, package.organization, content).await;
 }
 

@@ -190,3 +190,19 @@ async fn the_old_number_of_a_ticket_that_was_reissued_or_taken_back_does_not_adm
         assert_eq!(club.scan(&now["tickets"][nth]["number"]).await["verdict"], "admitted");
     }
 }
+
+#[tokio::test]
+async fn no_earlier_number_admits_after_a_whole_order_was_reissued_twice() {
+    let club = Club::open().await;
+    let mut orders = vec![club.sell(Value::Null).await];
+    for _ in 0..2 {
+        orders.push(
+            call(&club.node, "POST", &format!("orders/{}/reissue", id(&orders[0])), &json!({})).await.expect(200),
+        );
+    }
+    for (order, verdict) in orders.iter().zip(["replaced", "replaced", "admitted"]) {
+        for ticket in order["tickets"].as_array().unwrap() {
+            assert_eq!(club.scan(&ticket["number"]).await["verdict"], verdict);
+        }
+    }
+}

@@ -113,7 +113,7 @@ async fn ticket_export_has_one_row_per_ticket() {
         "starts_at": first["starts_at"], "place": "1-1", "area": "", "label": "Hall 1-1", "tier": "t1", "ticket_type": "",
         "currency": "EUR", "price_minor": "4650", "name": "'=1+1", "email": "ada@example.org", "holder_name": "",
         "holder_email": "", "inside_since": "", "code": first["code"],
-        "booking_reference": order["booking_reference"], "number": first["number"], "ticket_name": ""});
+        "booking_reference": order["booking_reference"], "number": first["number"], "ticket_name": "'=1+1"});
     assert_eq!(all[0], expected);
     assert_eq!((&all[1]["state"], &all[1]["code"]), (&json!("void"), &json!("")));
     for (query, expected_tickets) in [

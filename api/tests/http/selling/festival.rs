@@ -1,13 +1,17 @@
 //! Price steps, passes, extras for a whole event, showtimes for holders, visit cards and the promoter's statement.
 
+use std::sync::Arc;
+
 use futures_util::future::join_all;
+use raft::SystemClock;
 use serde_json::{Value, json};
 
 use super::memberships::grant;
 use super::packages::{call, get};
+use crate::finance::payments::{Shop, provider_order_body};
 use crate::identity::accounts::register;
 use crate::identity::owners::notices;
-use crate::support::{Fixture, Node, TestResponse, id, showtime};
+use crate::support::{Node, TestResponse, id, showtime};
 
 /// One event with three showtimes, whose tickets cost 45.00 with a fee of 1.50.
 struct Festival {
@@ -26,8 +30,7 @@ fn standing(quantity: u32) -> Value {
 
 impl Festival {
     async fn open() -> Self {
-        let node = Node::start().await;
-        let fixture = Fixture::build(&node).await;
+        let Shop { node, fixture } = Shop::start(Arc::new(SystemClock)).await;
         let mut days = vec![fixture.showtime];
         for day in [2, 3] {
             let mut body = showtime(&fixture.plan);
@@ -168,21 +171,25 @@ async fn a_pass_has_one_name_and_one_code_and_the_door_says_which_pass_it_is() {
     assert_eq!(listed, json!([{"id": pass, "name": "Weekend", "dates": 2, "price_from": euros(6_000)}]));
 
     let hold = festival.hold_passes(&pass, 1).await;
-    let unnamed = json!({"holds": [id(&hold)], "buyer": {"name": "Bea", "email": "bea@example.org"},
-        "payment": {"method": "provider"}});
+    assert_eq!(hold["receipt"]["reductions"][0]["reason"], "pass");
+    let unnamed = provider_order_body(&hold);
     let refused = node.with_token(hold["token"].as_str().unwrap(), "POST", "/api/v1/orders", &unnamed).await;
     assert_eq!(refused.expect(422)["question"], "name");
     let answers = json!([{"event": event, "question": "name", "ticket": 0, "answer": "Zoe Abbott"}]);
     let order = festival.sell(&hold, json!({"answers": answers})).await;
     let card = get(node, &format!("season-tickets?order={}", id(&order))).await["items"][0].take();
     for day in &festival.days[..2] {
-        let scan =
-            call(node, "POST", &format!("showtimes/{day}/scans"), &json!({"code": card["code"]})).await.expect(200);
+        let scan = call(node, "POST", &format!("showtimes/{day}/scans"), &json!({"code": card["card"]["code"]}))
+            .await
+            .expect(200);
         assert_eq!(
             json!([scan["verdict"], scan["name"], scan["package_name"]]),
             json!(["admitted", "Zoe Abbott", "Weekend"])
         );
     }
+    let attendees = get(node, &format!("attendees?event={event}")).await["items"].take();
+    let rows = attendees.as_array().unwrap().iter().map(|row| json!([row["name"], row["package_name"]]));
+    assert_eq!(rows.collect::<Vec<_>>(), vec![json!(["Zoe Abbott", "Weekend"]); 2]);
     let text = notices(node, "Weekend").await.pop().unwrap().1.to_lowercase();
     assert!(["subscri", "season", "renew"].iter().all(|word| !text.contains(word)), "{text}");
 }

@@ -13,7 +13,7 @@
 //! - `chargebacks`: payments lost in disputes.
 //! - `register`: the desk of an organization that takes payments at another cash register.
 //! - `receipts`: receipts, derived from the ledger.
-//! - `invoices`, `invoice_details`, `countries`: invoices and credit notes; what makes them valid.
+//! - `invoices`, `invoice_lines`, `invoice_details`, `countries`: invoices and credit notes; what makes them valid.
 //! - `items`, `report`: the line items of a posting; sums of postings.
 //! - `schedule`: reports by e-mail.
 //! - `double_entry`: a posting as debits and credits.
@@ -31,6 +31,7 @@ pub mod countries;
 pub mod daily_totals;
 pub mod double_entry;
 pub mod invoice_details;
+mod invoice_lines;
 pub mod invoices;
 pub mod items;
 pub mod ledger;

@@ -4,7 +4,8 @@
 use std::ops::Range;
 
 use crate::command::Actor;
-use crate::finance::books::invoices::{self, InvoiceLine};
+use crate::finance::books::invoice_lines;
+use crate::finance::books::invoices::InvoiceLine;
 use crate::finance::books::items::{ItemKind, TaxSum};
 use crate::finance::books::ledger::{Posting, PostingId, PostingKind};
 use crate::finance::books::tenders::{Method, Tender};
@@ -175,7 +176,7 @@ impl State {
         }
         for item in self.all_items(kind) {
             if item.kind.booking().is_takings {
-                receipt.lines.push((item.kind, invoices::line(self, order, &item)));
+                receipt.lines.push((item.kind, invoice_lines::line(self, order, &item)));
                 TaxSum::add(&mut receipt.taxes, item.rate, item.gross, item.tax);
             } else if let Some(line) = item.order_line(order).filter(|_| receipt.kind != ReceiptKind::GiftRefund) {
                 receipt.others.push(OtherLine { kind: item.kind, name: line.name.clone(), amount: item.gross });

@@ -1,6 +1,6 @@
-//! Reports: sums of the lines in `double_entry`. They read only data that never changes once posted, so the same query at the same log
-//! index gives the same result on every node, at any later time. The one exception is a filter on the showtimes' start
-//! times. Names, time zones and file formats are left to the callers.
+//! Reports: sums of the lines in `double_entry`. They read only data that never changes once posted, so the same query
+//! at the same log index gives the same result on every node, at any later time. The one exception is a filter on the
+//! showtimes' start times. Names, time zones and file formats are left to the callers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

@@ -2,8 +2,8 @@
 //! valid until staff void them. The most recent report about a dispute wins, even if reports are repeated or arrive out
 //! of order.
 //!
-//! A refund that staff make at the provider also takes a payment back and leaves the tickets valid, so it is recorded as
-//! a lost dispute.
+//! A refund that staff make at the provider also takes a payment back and leaves the tickets valid, so it is recorded
+//! as a lost dispute.
 
 use std::sync::Arc;
 

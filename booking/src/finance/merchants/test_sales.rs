@@ -1,5 +1,5 @@
-//! What was bought while an organization's Stripe account was in test mode. Nobody has paid for it, so leaving that mode
-//! voids it, a bounded number of orders per tick, and takes it out of the ledger.
+//! What was bought while an organization's Stripe account was in test mode. Nobody has paid for it, so leaving that
+//! mode voids it, a bounded number of orders per tick, and takes it out of the ledger.
 //!
 //! An order's postings stay, together with those of its refund, if real money is among them or their month is closed.
 

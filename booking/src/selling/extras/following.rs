@@ -49,7 +49,7 @@ impl State {
 
     /// For an extra of a whole event: another of its showtimes, for which the order keeps a ticket that is not `going`.
     pub(crate) fn other_date(&self, order: &Order, sold: &SoldExtra, going: &[Ticket]) -> Option<ShowtimeId> {
-        let order = self.order_in_memory(order.ticket_order()).filter(|_| self.is_for_event(sold.id))?;
+        let order = self.order_in_memory(order.ticket_order()).filter(|_| sold.is_for_event.is_some())?;
         let staying =
             order.tickets.iter().filter(|one| one.is_paid_for() && going.iter().all(|gone| gone.id != one.id));
         let mut dates = staying.filter_map(|ticket| self.showtime_of(order, ticket).ok());

@@ -77,6 +77,8 @@ pub struct SoldExtra {
     pub showtime: ShowtimeId,
     /// When it was handed out, in ms, and by whom.
     pub collected: Option<(u64, Actor)>,
+    /// Present if it was sold for all showtimes of that event.
+    pub is_for_event: Added<(), 13>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -172,7 +174,14 @@ impl Extra {
             return Err(Violation::UnknownVariant { extra: name.clone() }.into());
         }
         let (id, at) = (self.id, showtime.id);
-        let sold = SoldExtra { id, variant: wanted.variant.clone(), sold_for: at, showtime: at, collected: None };
+        let sold = SoldExtra {
+            id,
+            variant: wanted.variant.clone(),
+            sold_for: at,
+            showtime: at,
+            collected: None,
+            is_for_event: self.details.is_for_event,
+        };
         Ok(OrderLine {
             product: Product::Extra(sold),
             name: variant.map_or_else(|| name.clone(), |variant| format!("{name}, {}", variant.name).into()),
@@ -288,16 +297,13 @@ impl State {
     /// Whether an extra that was sold for one showtime is also for `other`.
     pub fn is_extra_for(&self, sold: &SoldExtra, other: ShowtimeId) -> bool {
         let event_of = |id| self.showtime(id).map(|showtime| showtime.event);
-        sold.showtime == other || (self.is_for_event(sold.id) && event_of(sold.showtime) == event_of(other))
-    }
-
-    fn is_for_event(&self, id: ExtraId) -> bool {
-        self.extra(id).is_some_and(|extra| extra.details.is_for_event.is_some())
+        sold.showtime == other || (sold.is_for_event.is_some() && event_of(sold.showtime) == event_of(other))
     }
 
     /// The showtimes that share an extra's stock with this one, which is among them.
     pub(crate) fn sharing_stock(&self, extra: ExtraId, showtime: ShowtimeId) -> Vec<ShowtimeId> {
-        match self.showtime(showtime).filter(|_| self.is_for_event(extra)) {
+        let is_for_event = self.extra(extra).is_some_and(|extra| extra.details.is_for_event.is_some());
+        match self.showtime(showtime).filter(|_| is_for_event) {
             Some(own) => self.showtimes_of(own.event).map(|one| one.id).collect(),
             None => vec![showtime],
         }

@@ -5,7 +5,7 @@
 //! give access to nothing.
 
 use std::fmt::{self, Write};
-use std::num::NonZeroU16;
+use std::num::NonZeroU8;
 use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
@@ -27,6 +27,8 @@ const SUFFIX_CHARS: u32 = 3;
 const SUFFIX_COUNT: u64 = BASE.pow(SUFFIX_CHARS);
 /// Has no factor in common with [`SUFFIX_COUNT`], so multiplying by it shuffles the suffixes without repeating one.
 const SUFFIX_STEP: u64 = 8_549;
+/// For one ticket. Changing it would change the numbers that tickets have been given.
+const NEW_NUMBERS_MAX: u8 = 20;
 
 const _: () = assert!(limits::TICKETS_PER_ORDER_MAX as u64 <= SUFFIX_COUNT);
 const _: () = assert!(limits::HOLDS_PER_ORDER_MAX as u64 * limits::GROUP_PLACES_MAX as u64 <= SUFFIX_COUNT);
@@ -82,29 +84,48 @@ impl Order {
 
     /// The same for a caller who has the order's reference already.
     pub fn number_with(&self, reference: BookingReference, ticket: &Ticket) -> TicketNumber {
-        // New numbers count down from the first ticket's, because later tickets count up.
-        let new = ticket.renumbered.zip(self.tickets.first()).map(|(nth, first)| {
-            TicketId(first.id.0 % u128::from(SUFFIX_COUNT) + u128::from(SUFFIX_COUNT) - u128::from(nth.get()))
+        self.nth_number(reference, ticket.id, ticket.times_renumbered())
+    }
+
+    /// The number that a ticket has after it has been given a new one `nth` times.
+    fn nth_number(&self, reference: BookingReference, id: TicketId, nth: u8) -> TicketNumber {
+        let new = self.tickets.first().filter(|_| nth > 0).map(|first| {
+            let count = u128::from(SUFFIX_COUNT);
+            TicketId(first.id.0 % count + count - steps_down(first.id, id, nth) % count)
         });
-        reference.ticket_number(new.unwrap_or(ticket.id))
+        reference.ticket_number(new.unwrap_or(id))
     }
 
     /// Gives a ticket a number that nobody has seen, as far as the order has any left.
     pub(crate) fn renumber(&mut self, id: TicketId) {
-        let nth = self.tickets.iter().filter_map(|one| *one.renumbered).max().map_or(0, NonZeroU16::get) + 1;
-        if usize::from(nth) + limits::TICKETS_PER_ORDER_MAX <= SUFFIX_COUNT as usize {
-            self.tickets.iter_mut().filter(|one| one.id == id).for_each(|one| *one.renumbered = NonZeroU16::new(nth));
+        let (Some(first), Some(ticket)) = (self.tickets.first(), self.ticket(id)) else { return };
+        let nth = ticket.times_renumbered() + 1;
+        if nth <= NEW_NUMBERS_MAX && steps_down(first.id, id, nth) + self.tickets.len() as u128 <= SUFFIX_COUNT.into() {
+            self.tickets.iter_mut().filter(|one| one.id == id).for_each(|one| *one.renumbered = NonZeroU8::new(nth));
         }
     }
 }
 
+impl Ticket {
+    fn times_renumbered(&self) -> u8 {
+        self.renumbered.map_or(0, NonZeroU8::get)
+    }
+}
+
+/// New numbers count down from the first ticket's, because later tickets count up. Each ticket has a range of its own.
+fn steps_down(first: TicketId, ticket: TicketId, nth: u8) -> u128 {
+    let count = u128::from(SUFFIX_COUNT);
+    (ticket.0 % count + count - first.0 % count) % count * u128::from(NEW_NUMBERS_MAX) + u128::from(nth)
+}
+
 impl State {
-    /// The organization's ticket that has this number, or was issued with it.
+    /// The organization's ticket that has this number, or has had it.
     pub fn ticket_by_number(&self, organization: OrganizationId, number: TicketNumber) -> Option<TicketId> {
         self.orders_by_reference(organization, number.reference).find_map(|order| {
-            let numbers =
-                |one: &Ticket| [order.number_with(number.reference, one), number.reference.ticket_number(one.id)];
-            Some(order.tickets.iter().find(|one| numbers(one).contains(&number))?.id)
+            let had_it = |one: &&Ticket| {
+                (0..=one.times_renumbered()).any(|nth| order.nth_number(number.reference, one.id, nth) == number)
+            };
+            Some(order.tickets.iter().find(had_it)?.id)
         })
     }
 }

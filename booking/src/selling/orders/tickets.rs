@@ -1,6 +1,6 @@
 //! Tickets: one for each place of a paid order. Their codes are signed in `api`, and they are printed in `documents`.
 
-use std::num::NonZeroU16;
+use std::num::NonZeroU8;
 
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
@@ -63,8 +63,8 @@ pub struct Ticket {
     pub scans: Box<[Scan]>,
     /// Present while the ticket waits to be sold again.
     pub resale: Added<Box<Resale>, 10>,
-    /// Present once it has a new number. It counts such numbers in the order, from 1.
-    pub renumbered: Added<NonZeroU16, 13>,
+    /// How often it has been given a new number.
+    pub renumbered: Added<NonZeroU8, 13>,
 }
 
 impl Ticket {

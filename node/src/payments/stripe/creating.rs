@@ -31,8 +31,8 @@ const REFUSALS_KEPT: Duration = Duration::from_hours(1);
 const NO_PERMISSION: &str = "the secret key has no permission to write Checkout Sessions";
 
 impl Stripe {
-    /// If Stripe objects to the e-mail address or to a method, the session is created without it: neither is worth a lost
-    /// sale.
+    /// If Stripe objects to the e-mail address or to a method, the session is created without it: neither is worth a
+    /// lost sale.
     pub(super) async fn create_session(&self, new: &NewIntent) -> Result<PaymentSnapshot, CallError> {
         let offered = || self.offered.lock().unwrap_or_else(PoisonError::into_inner);
         let recent = offered().filter(|(_, since)| since.elapsed() < REFUSALS_KEPT);
