@@ -15,7 +15,15 @@ export const promoter = (demo) => ({
     await phone.goto(demo.url + pathname + hash);
     await shows(phone.locator('main dd'), '3 of 400', '€110.00');
     await phone.getByRole('term').filter({ hasText: 'Takings' }).waitFor();
+    await phone.getByRole('row', { name: /^Adult 2 0 0 €/ }).waitFor();
+    await phone.getByRole('row', { name: /^Total 3 0 0 €/ }).waitFor();
+    for (const name of [/^Refunds €0.00/, /^The house’s fees/, /^VAT and other/, /^Net from tickets €/])
+      await phone.getByRole('row', { name }).waitFor();
     await look(phone, 'figures');
+    await phone.emulateMedia({ media: 'print' });
+    await button(phone, 'Print').waitFor({ state: 'hidden' });
+    await look(phone, 'figures-printed');
+    await phone.emulateMedia({ media: null });
 
     await button(page, 'Revoke link').click();
     await button(page.getByRole('dialog'), 'Revoke link').click();

@@ -8,6 +8,7 @@
   import Title from '$lib/components/Title.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { here } from '$lib/navigation/router.svelte';
+  import PromoterStatementTable from './PromoterStatementTable.svelte';
   import { t } from 'texts:figures';
 
   type Row = Schemas['ShowtimeFigures'];
@@ -65,6 +66,11 @@
         <dd><Exact text={takings(counted)} /></dd>
       </div>
     </dl>
+    {#each figures.statements as statement (statement.net.currency)}<PromoterStatementTable
+        {statement}
+        namesCurrency={figures.statements.length > 1}
+      />{/each}
+    <h2>{t('showtimes')}</h2>
     <ul class="plain">
       {#each figures.showtimes as row, i (i)}
         {@const { sold, n } = occupancy([row])}
@@ -82,7 +88,15 @@
       {:else}<li>{t('figures.none')}</li>{/each}
     </ul>
     <p class="small dim">{t('figures.note')}</p>
-    <button class="button" type="button" onclick={load}>{t('figures.refresh')}</button>
+    <p class="row no-print">
+      <button class="button" type="button" onclick={load}>{t('figures.refresh')}</button><button
+        class="button"
+        type="button"
+        onclick={() => print()}
+      >
+        {t('figures.print')}
+      </button>
+    </p>
   {:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
 </div>
 
@@ -110,8 +124,24 @@
     font-weight: 650;
   }
   li {
+    break-inside: avoid;
     padding-block: var(--s4);
     border-block-start: 1px solid var(--hair);
+  }
+  @media print {
+    /* Paper is white in the dark theme too. */
+    .report {
+      --ink: #000;
+      --ink-2: #444;
+      --line: #888;
+      --hair: #ccc;
+    }
+    .occupancy {
+      display: none;
+    }
+    li {
+      padding-block: var(--s2);
+    }
   }
   .occupancy {
     block-size: 0.5rem;
