@@ -138,7 +138,7 @@ export const subscribing = (demo) => ({
 
     await link(page, /^Change date: Moth/).click();
     await page.locator('#change-event').selectOption({ label: 'Seven' });
-    await button(page, /Tuesday, 19:30 Already in your subscription/).waitFor();
+    await button(page, /Tuesday, 19:30 Already one of your dates/).waitFor();
     await page.locator('#change-event').selectOption({ label: 'Moth' });
     await button(page, /Friday, 19:30 Same seats/).click();
     await button(page, 'Change tickets').click();

@@ -32,6 +32,20 @@ const CASES = {
     },
     shop: /Members only/,
   },
+  holders_only: {
+    async reach({ call, change, addDate }) {
+      const showtimes = [await addDate(14, euros(20)), await addDate(15, euros(20))];
+      const { id } = await call('POST', '/packages', {
+        name: 'Weekend',
+        showtimes,
+        prices: [{ tier: 'stalls', price: euros(30) }],
+        state: 'on_sale',
+      });
+      await change({ only_for: [{ package: id }] });
+    },
+    shop: /Weekend holders only/,
+    plain: /holders/i,
+  },
   code_only: { reach: hide, shop: /Only with a code/ },
   presale: {
     async reach({ call, change }) {

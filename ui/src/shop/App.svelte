@@ -137,6 +137,7 @@
       {#if brand()?.sells_gifts}<a href="/gift/{brand()?.id}">{say('gifts')}</a>{/if}
       {#if brand()?.sells_memberships}<a href="/join{ofHouse()}">{say('nav.join')}</a>{/if}
       {#if brand()?.takes_donations}<a href="/donate{ofHouse()}">{say('nav.donate')}</a>{/if}
+      {#if brand()}<a href="/api/v1/organizations/{brand()?.id}/events.ics" type="text/calendar">{say('nav.feed')}</a>{/if}
       <a href="/help{ofHouse()}">{say('nav.help')}</a>
       <a href="/accessibility{ofHouse()}">{say('nav.accessibility')}</a>
       <a href="/terms{ofHouse()}">{say('nav.terms')}</a>

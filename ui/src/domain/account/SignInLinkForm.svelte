@@ -16,7 +16,7 @@
     showtime?: string | undefined;
     /** Where the link leads on this device, if not back to this page. */
     next?: string | undefined;
-    lead?: string;
+    lead?: string | undefined;
     address?: string | undefined;
     isMain?: boolean;
   };

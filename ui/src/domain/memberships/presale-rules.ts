@@ -32,11 +32,14 @@ export function presaleFor({ presales = [] }: Sale, member: Member | undefined, 
   return presaleForAny(presales, groups);
 }
 
-/** One for each scheme: the period that lasts longest, since each renewal is a membership of its own. */
+/** One for each scheme: the period that lasts longest, since each renewal is a membership of its own. Visit cards run
+ * beside each other, so each with visits left is there too. */
 export function cardsOf(memberships: Membership[]): Membership[] {
   const rank = ({ state, valid_until }: Membership) => `${Number(isValid(state))} ${valid_until}`;
   const sorted = [...memberships].sort((a, b) => rank(b).localeCompare(rank(a)));
-  return sorted.filter((one) => one === sorted.find(({ scheme }) => scheme === one.scheme));
+  return sorted.filter(
+    (one) => (one.visits_left && isValid(one.state)) || one === sorted.find(({ scheme }) => scheme === one.scheme),
+  );
 }
 
 export const isValid = (state: Membership['state']): boolean => state === 'active' || state === 'upcoming';
@@ -48,7 +51,7 @@ export function savingOn(scheme: Scheme, hold: Schemas['Hold'], event: string): 
   return ticketsOf(hold)
     .map(({ price }) => amountOff(price.amount, discount))
     .sort((a, b) => b - a)
-    .slice(0, allowance)
+    .slice(0, Math.min(allowance, scheme.tickets_in_all ?? Infinity))
     .reduce((sum, amount) => sum + amount, 0);
 }
 

@@ -2,11 +2,12 @@
 import type { Schemas } from '$lib/api/client';
 import { ticketsOf } from '$domain/basket/tickets';
 import { alone, amountOff, further } from '$domain/showtimes/calculate-price';
+import type { Tickets } from '$domain/seat-map/steps';
 import type { TicketType, Tier } from '$domain/seat-map/tiers';
 
 type Entitlement = Schemas['MemberEntitlement'];
 type Showtime = Pick<Schemas['Showtime'], 'price_tiers' | 'prices' | 'fees' | 'taxes'>;
-export type Tickets = { tier: { id: string }; type: TicketType; quantity: number };
+export type { Tickets };
 type Unit = {
   price: number;
   tierFee: number;
@@ -78,7 +79,8 @@ export class MemberPrices {
   #unit({ tier: { id }, type }: Tickets): Unit {
     const tier = this.showtime.price_tiers.find((one) => one.id === id);
     const prices = this.showtime.prices.find((one) => one.tier === id)?.ticket_types;
-    const usual = prices?.find(({ ticket_type }) => (ticket_type ?? undefined) === type.id);
+    const first = prices?.find(({ ticket_type }) => (ticket_type ?? undefined) === type.id);
+    const usual = first && { ...first, ...type.step };
     return {
       price: usual?.price.amount ?? 0,
       tierFee: tier?.fees?.amount ?? 0,

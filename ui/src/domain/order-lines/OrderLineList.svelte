@@ -36,7 +36,7 @@
 
 {#snippet row(line: Schemas['OrderLine'], state: string, addition?: Schemas['OrderAddition'])}
   {@const status = statusOf(line, state)}
-  {@const performance = line.showtime && performanceOf(line.showtime)}
+  {@const performance = line.showtime && !line.whole_event && performanceOf(line.showtime)}
   {@const part = !addition && partRefunded(line)}
   <li data-line={line.kind}>
     <div>

@@ -1,5 +1,6 @@
 //! What an event asks: the fields that it makes, and what of them goes into a request. Pure.
 import type { Schemas } from '$lib/api/client';
+import { dayShort, time } from '$lib/i18n/format';
 
 export type Question = Schemas['Question'];
 /** A question, for one ticket or for all; the key names it in the page, too. */
@@ -15,15 +16,34 @@ export const keyOf = (event: string, question: string, ticket?: number | null): 
 export function fieldsOf(event: string, questions: readonly Question[], tickets: readonly Numbered[]): Field[] {
   const once = questions.filter((question) => question.per !== 'ticket').map((question) => ({ key: keyOf(event, question.id), event, question }));
   const each = questions.filter((question) => question.per === 'ticket');
-  return [...once, ...tickets.flatMap(({ number, label }) => each.map((question) => ({ key: keyOf(event, question.id, number), event, question, ticket: number, label })))];
+  // Standing places share their label, so they are numbered.
+  const labelOf = (ticket: Numbered) => {
+    const alike = tickets.filter(({ label }) => label === ticket.label);
+    return alike.length > 1 ? `${ticket.label} (${alike.indexOf(ticket) + 1})` : ticket.label;
+  };
+  return [...once, ...tickets.flatMap((ticket) => each.map((question) => ({ key: keyOf(event, question.id, ticket.number), event, question, ticket: ticket.number, label: labelOf(ticket) })))];
+}
+
+/** A pass is asked once, by one of its tickets: if it can be, one that the buyer still has. */
+function ticketsAt({ tickets, items, season_tickets: seats }: Schemas['Order'], event: string): Numbered[] {
+  const passOf = (ticket: Schemas['Ticket']) => seats?.find((seat) => seat.pass && seat.season_ticket === ticket.season_ticket);
+  const all = tickets.filter((ticket) => ticket.event === event);
+  const hasSeveralDates = new Set(all.filter((ticket) => !passOf(ticket)).map(({ showtime }) => showtime)).size > 1;
+  return all.flatMap((ticket) => {
+    const [number, pass] = [tickets.indexOf(ticket), passOf(ticket)];
+    const zone = items.find(({ showtime }) => showtime === ticket.showtime)?.zone ?? 'UTC';
+    if (!pass) return { number, label: hasSeveralDates ? `${dayShort(ticket.starts_at, zone)}, ${time(ticket.starts_at, zone)}: ${ticket.label}` : ticket.label };
+    const dates = all.filter((one) => passOf(one) === pass);
+    const first = dates.find(({ state, holder }) => state === 'valid' && !holder) ?? dates[0];
+    return ticket === first ? { number, label: ticket.seat ? `${pass.package_name}: ${ticket.label}` : pass.package_name } : [];
+  });
 }
 
 /** The fields of an order, by the questions as it was asked them, with what was answered. */
 export function ofOrder(order: Schemas['Order']): { fields: Field[]; answers: Answers } {
   const asked = order.asked ?? [];
   const fields = [...new Set(asked.map((of) => of.event))].flatMap((event) => {
-    const tickets = order.tickets.flatMap((ticket, number) => (ticket.event === event ? [{ number, label: ticket.label }] : []));
-    return fieldsOf(event, asked.filter((of) => of.event === event).map((of) => of.question), tickets);
+    return fieldsOf(event, asked.filter((of) => of.event === event).map((of) => of.question), ticketsAt(order, event));
   });
   const given = asked.flatMap((of) => of.answers.map((one) => [keyOf(of.event, of.question.id, one.ticket), one.answer]));
   return { fields, answers: Object.fromEntries(given) as Answers };

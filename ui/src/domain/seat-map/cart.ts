@@ -43,7 +43,12 @@ export function linesOf(house: House, held: Named): Line[] {
     const line = seatLine(house, house.ids.indexOf(place.id));
     return line ? { ...line, type: line.tier.types.find((type) => type.id === (place.ticket_type ?? undefined)) ?? line.type } : [];
   });
-  const areas = (hold.areas ?? []).flatMap((place) => {
+  // A hold across a price step has an area and a type twice.
+  const merged = (hold.areas ?? []).flatMap((place, _, all) => {
+    const same = all.filter((one) => one.area === place.area && one.ticket_type === place.ticket_type);
+    return place === same[0] ? { ...place, quantity: same.reduce((sum, one) => sum + one.quantity, 0) } : [];
+  });
+  const areas = merged.flatMap((place) => {
     const area = house.areas.find((one) => one.id === place.area);
     const type = area && house.tiers[area.tier]?.types.find((one) => one.id === (place.ticket_type ?? undefined));
     return (area && areaLine(house, area.index, place.quantity, type)) ?? [];

@@ -2,8 +2,9 @@
 import type { Schemas } from '$lib/api/client';
 
 export type Money = { amount: number; currency: string };
-/** `left` is how many the visitor can have of a type with a quota. `usual` is what others pay, if a member pays less. */
-export type TicketType = { left?: number | undefined; companion?: boolean; isSuggested?: boolean; id: string | undefined; name: string; description: string; total: Money; further: Money; usual?: { total: Money; further: Money } | undefined };
+/** `left` is how many the visitor can have of a type with a quota. `usual` is what others pay, if a member pays less.
+    `price` is the list price, and `steps` are the prices of the next tickets. A ticket that has been given one has it as `step`. */
+export type TicketType = { price?: Money; steps?: Schemas['PriceStep'][] | undefined; step?: Schemas['PriceStep']; left?: number | undefined; companion?: boolean; isSuggested?: boolean; id: string | undefined; name: string; description: string; total: Money; further: Money; usual?: { total: Money; further: Money } | undefined };
 export type Tier = { id: string; name: string; from: Money | undefined; types: TicketType[] };
 
 /** As staff listed them. A tier with one kind of ticket names it after itself. */
@@ -12,7 +13,7 @@ export function listed(showtime: Schemas['Showtime']): Tier[] {
     const now = showtime.prices.find((prices) => prices.tier === tier.id);
     const types = (now?.ticket_types ?? []).map((price) => {
       const type = tier.ticket_types?.find((one) => one.id === price.ticket_type);
-      return { id: price.ticket_type ?? undefined, name: type?.name ?? tier.name, description: type?.description ?? '', total: price.total, further: price.further, left: price.left ?? undefined, ...(type?.companion ? { companion: true } : {}), ...(now?.suggested && now.suggested === price.ticket_type ? { isSuggested: true } : {}) };
+      return { id: price.ticket_type ?? undefined, name: type?.name ?? tier.name, description: type?.description ?? '', price: price.price, steps: price.steps, total: price.total, further: price.further, left: price.left ?? undefined, ...(type?.companion ? { companion: true } : {}), ...(now?.suggested && now.suggested === price.ticket_type ? { isSuggested: true } : {}) };
     });
     // The first type is the default one, which has no quota and is not for companions.
     types.unshift(...types.splice(Math.max(0, types.findIndex(({ left, companion }) => left === undefined && !companion)), 1));

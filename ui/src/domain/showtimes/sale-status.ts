@@ -4,7 +4,7 @@ import { day, dayShort, time } from '$lib/i18n/format';
 import { t } from 'texts:base';
 
 export type SaleStatus = Schemas['SaleStatus'];
-type Offered = Pick<Schemas['Showtime'], 'zone' | 'tickets' | 'sale'>;
+type Offered = Pick<Schemas['Showtime'], 'zone' | 'tickets' | 'sale' | 'only_for'>;
 
 /** Where a date leads, and which is advertised first, as in `api/src/catalogue/programme/sale.rs`. */
 const MEANINGS: Record<SaleStatus, { way: 'seats' | 'later' | 'waitlist' | 'none'; rank: number }> = {
@@ -12,6 +12,7 @@ const MEANINGS: Record<SaleStatus, { way: 'seats' | 'later' | 'waitlist' | 'none
   few: { way: 'seats', rank: 0 },
   box_office: { way: 'seats', rank: 1 },
   members_only: { way: 'seats', rank: 2 },
+  holders_only: { way: 'seats', rank: 2 },
   code_only: { way: 'seats', rank: 2 },
   presale: { way: 'later', rank: 2 },
   not_yet: { way: 'later', rank: 2 },
@@ -30,7 +31,8 @@ export function statusAt(sale: Schemas['Sale'] | undefined, now: number): SaleSt
 
 export const wayOf = (status: SaleStatus) => MEANINGS[status].way;
 export const wayTo = ({ sale }: Offered, now: number) => wayOf(statusAt(sale, now));
-export const isRestricted = (status: SaleStatus): boolean => status === 'members_only' || status === 'code_only';
+export const isRestricted = (status: SaleStatus): boolean =>
+  ['members_only', 'holders_only', 'code_only'].includes(status);
 /** Whether sales are open, be there tickets or not. */
 export const isSelling = (status: SaleStatus): boolean => ['seats', 'waitlist'].includes(wayOf(status));
 /** Whether everybody can book and pay online. */
@@ -48,7 +50,7 @@ export function nextDate<T extends Offered>(coming: T[], now: number): T | undef
   return [...coming].sort((a, b) => rank(a) - rank(b))[0];
 }
 
-export function saleText({ sale, tickets, zone }: Offered, status: SaleStatus): string {
+export function saleText({ sale, tickets, zone, only_for: groups = [] }: Offered, status: SaleStatus): string {
   switch (status) {
     case 'open':
       return t('state.free');
@@ -58,6 +60,13 @@ export function saleText({ sale, tickets, zone }: Offered, status: SaleStatus): 
       return t('state.box_office');
     case 'members_only':
       return t('state.members');
+    case 'holders_only': {
+      const names = groups.flatMap(({ scheme, name }) => (!scheme && name) || []);
+      if (groups.length && groups.every(({ scheme }) => scheme)) return t('state.members');
+      return names.length && names.length === groups.length
+        ? t('state.holders.of', { names: names.join(' / ') })
+        : t('state.holders');
+    }
     case 'code_only':
       return t('state.code');
     case 'presale':

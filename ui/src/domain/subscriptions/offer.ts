@@ -15,7 +15,8 @@ export async function readOffers(query: { organization?: string; event?: string 
   return items.filter(({ sale }) => sale === 'open' || sale === 'not_yet');
 }
 
-export const offerLink = ({ id }: Pick<Offer, 'id'>): string => `/subscriptions/${id}`;
+export const offerLink = ({ id, pass, dates }: Pick<Offer, 'id'> & Partial<Offer>): string =>
+  pass && dates?.[0] ? `/e/${dates[0].event}` : `/subscriptions/${id}`;
 
 export const includedDates = ({ dates }: Pick<Offer, 'dates'>): Offer['dates'] =>
   dates.filter(({ status }) => status === 'included');

@@ -34,6 +34,12 @@
   const orderFees = $derived(
     season ? 0 : tickets.reduce((rest, ticket) => rest - priceOf(ticket).amount, ticketsTotal(hold).amount),
   );
+  const hasSteps = $derived(
+    !season &&
+      tickets.some((a) =>
+        tickets.some((b) => a.tier === b.tier && a.ticket_type === b.ticket_type && a.price.amount < b.price.amount),
+      ),
+  );
   const kind = $derived(hold.places.length ? '' : '.tickets');
   let asking: { ticket: HeldTicket | undefined } | undefined = $state.raw();
   let element: HTMLElement | undefined = $state();
@@ -196,6 +202,7 @@
             <p class="note warn small" role="alert">{t('extras.lost', { names: list(line.lostExtras) })}</p>
           {/if}
           {#if hold.together === false && hold.places.length > 1}<p class="small">{t('seats.apart')}</p>{/if}
+          {#if hasSteps}<p class="small">{t('basket.steps')}</p>{/if}
           {#if hold.voucher}<p class="small">{t('promo.included', { code: hold.voucher })}</p>{/if}
           {#if orderFees > 0}<p class="small dim">
               <Filled text={t('fees.order')} sum={money({ ...hold.total, amount: orderFees })} />

@@ -29,7 +29,8 @@
   );
 
   /** The date that an extra is for, unless there is only one. */
-  function dateOf({ showtime }: Schemas['OrderLine']): string {
+  function dateOf({ showtime, whole_event }: Schemas['OrderLine']): string {
+    if (whole_event) return '';
     const date = rows.flatMap(({ season }) => season?.evenings ?? []).find((one) => one.showtime === showtime);
     if (date?.postponed) return t('state.postponed');
     if (date) return `${dayShort(date.starts_at, date.zone)}, ${time(date.starts_at, date.zone)}`;

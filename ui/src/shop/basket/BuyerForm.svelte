@@ -3,7 +3,7 @@
   import { onMount, tick } from 'svelte';
   import { meta } from '$lib/api/client';
   import { missing } from '$domain/orders/questions';
-  import Questions from '$domain/orders/Questions.svelte';
+  import ProblemBox from '$lib/components/ProblemBox.svelte';
   import type { Details } from './buyer-details.svelte';
   import type { EventFields } from './questions';
   import { t } from 'texts:basket';
@@ -148,9 +148,10 @@
       {t('details.remember')}
     </label>
   {/if}
-  {#each questions as { event, title, fields } (event)}
-    <h2>{namesEvents ? t('answers.for', { title }) : t('answers')}</h2>
-    <Questions {fields} bind:answers={details.answers} {wrong} />
+  {#each questions as asked (asked.event)}
+    {#await import('./BasketQuestionFields.svelte') then { default: Fields }}
+      <Fields {asked} namesEvent={namesEvents} buyer={details.buyer.name} bind:answers={details.answers} bind:wrong />
+    {:catch}<ProblemBox problem={{ code: 'unreachable', status: 0 }} retry={() => location.reload()} />{/await}
   {/each}
 </form>
 

@@ -133,7 +133,8 @@
     lastDue = due.amount;
   });
   onMount(() => {
-    void Promise.all([provider.load(organization), quoting]).then(onloaded);
+    const asking = fields.length && import('./BasketQuestionFields.svelte').catch(() => undefined);
+    void Promise.all([provider.load(organization), quoting, asking]).then(onloaded);
     void details.prefill(
       lines.map(({ hold }) => hold.showtime),
       lines.find(({ item }) => item.renewal)?.item.renewal,

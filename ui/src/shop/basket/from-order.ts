@@ -24,6 +24,7 @@ function packageOf(order: Order, { package: id, total }: Item): Schemas['HeldPac
   return {
     id,
     name: seats[0]?.package_name ?? '',
+    pass: seats[0]?.pass ?? null,
     // No price is shown until the seats are held again.
     seats: seats.map((seat) => ({ ...seat, price: { ...total, amount: 0 } })),
     dates: order.items.filter((item) => item.package === id).map(dateOf),

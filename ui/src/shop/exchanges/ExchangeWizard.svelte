@@ -155,7 +155,13 @@
             <div class="chips">
               {#if tickets.some(({ seat }) => seat) || showtime.prices.length > 1}
                 <a class="chip" href={stepLink({ change: showtime.id, to: showtime.id })}>
-                  {t(showtime.timed_entry ? 'change.seats.slot' : 'change.seats')}
+                  {t(
+                    showtime.timed_entry
+                      ? 'change.seats.slot'
+                      : showtime.unnumbered
+                        ? 'change.seats.tickets'
+                        : 'change.seats',
+                  )}
                 </a>
               {/if}
               {#if hasTypes}

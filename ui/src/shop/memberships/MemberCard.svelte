@@ -43,6 +43,9 @@
       </div>
       {#if card.qr_svg && isGood}<img src={asAddress(card.qr_svg)} alt="" />{/if}
     </div>
+    {#if card.visits && isGood}<strong data-visits>
+        {t('members.visits.left', { left: card.visits_left ?? 0, n: card.visits })}
+      </strong>{/if}
     <div class="row">
       <strong translate="no">{member.name}</strong>
       <span>
@@ -60,10 +63,15 @@
         class:main={isReminded || !isGood}
         href="/join?of={scheme.organization}&scheme={scheme.id}&customer={member.customer}"
       >
-        <span><Filled text={t('members.member.renew')} price={money(scheme.price, true)} /></span>
+        <span>
+          <Filled
+            text={t(scheme.tickets_in_all ? 'members.visits.another' : 'members.member.renew')}
+            price={money(scheme.price, true)}
+          />
+        </span>
       </a>
     </p>
-    {#if isGood}<p class="small dim">{t('members.member.renew.more')}</p>{/if}
+    {#if isGood && !scheme.tickets_in_all}<p class="small dim">{t('members.member.renew.more')}</p>{/if}
   {/if}
 </section>
 

@@ -7,6 +7,7 @@
   import type { Member, PricedScheme } from '$domain/memberships/membership-api';
   import MembershipBenefitList from './MembershipBenefitList.svelte';
   import { notePlaced } from '$domain/memberships/joined.svelte';
+  import { currentMemberships } from '$domain/memberships/presale-rules';
   import MembershipPrice from './MembershipPrice.svelte';
   import MembershipStartNowField from './MembershipStartNowField.svelte';
   import { inLanguage } from '$lib/components/brand.svelte';
@@ -77,6 +78,11 @@
           </label>
         {:else}<h2>{inLanguage(one.name)} · <MembershipPrice scheme={one} /></h2>{/if}
         <MembershipBenefitList scheme={one} />
+        {#each currentMemberships(member).filter((card) => card.scheme === one.id && card.visits) as card (card.id)}
+          <p data-visits>
+            <strong>{t('members.visits.left', { left: card.visits_left ?? 0, n: card.visits ?? 0 })}</strong>
+          </p>
+        {/each}
       </div>
     {/each}
   </fieldset>
@@ -91,7 +97,7 @@
       {t('members.join.gift')}
     </label>
     {#if isGift}<div class="small dim">{t('members.join.gift.more')}</div>{:else}<div class="small">
-        {t('members.scheme.further')}
+        {t(scheme.tickets_in_all ? 'members.visits.further' : 'members.scheme.further')}
       </div>{/if}
   </fieldset>
   {#if isGift}

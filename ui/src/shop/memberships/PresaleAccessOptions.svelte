@@ -1,6 +1,8 @@
 <!-- The ways into a presale: joining, a code, and the link of somebody who is a member or a subscriber already. -->
 <script lang="ts">
   import SignInLinkForm from '$domain/account/SignInLinkForm.svelte';
+  import type { Schemas } from '$lib/api/client';
+  import { seatsLink } from '$lib/navigation/router.svelte';
   import { now } from '$lib/api/now.svelte';
   import { problemOf, told } from '$lib/api/problem';
   import { t } from 'texts:members';
@@ -18,12 +20,14 @@
     schemes: PricedScheme[];
     /** The schemes whose members alone can book, if there is no public ticket. */
     onlyFor?: string[];
+    /** The passes and subscriptions whose holders alone can book. */
+    packages?: Schemas['Holders'][];
     /** Absent where a membership cannot be bought with the tickets. */
     onjoin?: (scheme: string) => void;
     /** Says whether the code has a presale. */
     oncode: (code: string) => Promise<boolean>;
   };
-  let { sale, schemes, onlyFor = [], onjoin, oncode }: Props = $props();
+  let { sale, schemes, onlyFor = [], packages = [], onjoin, oncode }: Props = $props();
   const id = $props.id();
   const presales = $derived(presalesOf(sale, now()));
   const showtime = $derived(sale.id.startsWith('pkg_') ? undefined : sale.id);
@@ -80,10 +84,18 @@
     <span id="{id}-wrong" class:wrong role="status">{wrong}</span>
   </form>
 {/if}
-{#if !isJoined && (onlyFor.length || presales.some(({ voucher }) => !voucher))}
+{#if !isJoined && (onlyFor.length || packages.length || presales.some(({ voucher }) => !voucher))}
   <section>
-    <h3>{t('members.presale.already')}</h3>
-    <SignInLinkForm {showtime} />
+    <h3>{t(packages.length ? 'members.holders.already' : 'members.presale.already')}</h3>
+    <SignInLinkForm {showtime} lead={packages.length ? t('members.holders.lead') : undefined} />
+  </section>
+{/if}
+{#if packages.length}
+  <section>
+    <h3>{t('members.holders.first')}</h3>
+    <p class="row">
+      {#each packages as { package: id, name } (id)}<a class="button" href={seatsLink(id ?? '')}>{name}</a>{/each}
+    </p>
   </section>
 {/if}
 

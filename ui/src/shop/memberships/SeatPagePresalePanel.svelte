@@ -9,7 +9,7 @@
   import { presaleOfCode } from '$domain/memberships/membership-api';
   import { hasJoinedFor } from '$domain/memberships/joined.svelte';
   import { hasBegun, presalesOf } from '$domain/memberships/presale-rules';
-  import { wayOf, wayTo } from '$domain/showtimes/sale-status';
+  import { saleText, wayOf, wayTo } from '$domain/showtimes/sale-status';
   import type { SeatAccess } from './seat-page-parts';
   import PresaleTimetable from './PresaleTimetable.svelte';
   import PresaleAccessOptions from './PresaleAccessOptions.svelte';
@@ -22,6 +22,8 @@
   const isWaiting = $derived(presales.length > 0 && !selection.isEarly);
   const joining = $derived(access.schemes.find(({ id }) => id === access.chosen.joining));
   const isJoined = $derived(hasJoinedFor(presales, access.schemes));
+  const isForOthers = $derived(selection.status === 'members_only' || selection.status === 'holders_only');
+  const groups = $derived(showtime.only_for ?? []);
   let dialog: HTMLDialogElement | undefined = $state();
 
   function showChanges(): void {
@@ -49,11 +51,12 @@
   }
 </script>
 
-{#if selection.status === 'members_only'}
+{#if isForOthers}
   <div class="note warn" data-members-only>
-    <h2>{t('state.members')}</h2>
+    <h2>{saleText(showtime, selection.status)}</h2>
+    {#if groups.length}<p>{t('members.holders.each')}</p>{/if}
     <button class="button main small" type="button" onclick={() => dialog?.showModal()}>
-      {t('members.only.ways')}
+      {t(groups.some((group) => group.package) ? 'members.holders.ways' : 'members.only.ways')}
     </button>
   </div>
 {:else if isWaiting}
@@ -91,9 +94,20 @@
   </p>
 {/if}
 {#if !isWaiting}
-  {#each access.memberships as one (one.scheme)}
+  {#if access.holderTickets}
+    <p class="own">{t('members.holders.left', { n: access.holderTickets })}</p>
+  {:else if access.holderTickets === 0}
+    <div class="note good">
+      <p>{t('members.holders.none')}</p>
+      <a class="button small" href="/find">{t('nav.find')}</a>
+    </div>
+  {/if}
+  {#each access.memberships as one, nth (nth)}
     {@const values = { name: inLanguage(one.name), n: one.tickets_left }}
-    {#if one.discount || one.ticket_types.length}
+    {#if typeof one.visits_left === 'number'}
+      <p class="own" data-visits>{t('members.visits.here', { ...values, n: one.visits_left })}</p>
+    {/if}
+    {#if (one.discount || one.ticket_types.length) && one.tickets_left < (one.visits_left ?? Infinity)}
       <p class="own" data-allowance>
         {#if one.tickets_left}{t('members.presale.left', values)}
         {:else}
@@ -106,17 +120,20 @@
     {#if one.free_companion}<p class="own">{t('members.presale.companion', values)}</p>{/if}
   {/each}
 {/if}
-{#if presales.length || selection.status === 'members_only'}
+{#if presales.length || isForOthers}
   <dialog class="sheet" bind:this={dialog} aria-labelledby="presale-title">
     <div class="stack">
       <div class="row head">
-        <h2 id="presale-title">{t(presales.length ? 'members.presale.title' : 'state.members')}</h2>
+        <h2 id="presale-title">
+          {presales.length ? t('members.presale.title') : saleText(showtime, selection.status)}
+        </h2>
         <button class="button quiet small" type="button" onclick={() => dialog?.close()}>
           {t('members.presale.close')}
         </button>
       </div>
       <PresaleAccessOptions
-        onlyFor={showtime.sale.schemes}
+        onlyFor={[...(showtime.sale.schemes ?? []), ...groups.flatMap(({ scheme }) => scheme ?? [])]}
+        packages={groups.filter((group) => group.package)}
         sale={showtime}
         schemes={access.schemes}
         onjoin={join}

@@ -1,6 +1,7 @@
 // What the seat page loads for a presale or a member.
 import type { Schemas } from '$lib/api/client';
 import { type Hold, joiningAt } from '$shop/basket/store.svelte';
+import { ticketsOf } from '$domain/basket/tickets';
 import { WHEELCHAIR } from '$domain/seat-map/house';
 import { type Tier, tiersOf } from '$domain/seat-map/tiers';
 import { Access } from './access.svelte';
@@ -26,6 +27,13 @@ export class SeatAccess extends Access {
 
   get memberships(): Schemas['MemberEntitlement'][] {
     return withoutHold(this.benefits?.memberships ?? [], this.hold);
+  }
+
+  /** If the performance is only for some and the visitor is one of them: how many tickets their hold can have. */
+  get holderTickets(): number | undefined {
+    const left = this.benefits?.holder_tickets_left ?? undefined;
+    // The server counts a hold only if it knows whose it is.
+    return left === undefined ? undefined : left + (this.hold && this.people.length ? ticketsOf(this.hold).length : 0);
   }
 
   /** The name of somebody else with the address who has member's tickets left, if the visitor has none. */

@@ -27,7 +27,7 @@
     <p class="small">
       {#if reference}
         {#if status}{t(`find.${status}`)} ·{:else if tickets}{t(
-            booking.package ? 'find.season_tickets' : 'find.tickets',
+            booking.isPass ? 'find.passes' : booking.package ? 'find.season_tickets' : 'find.tickets',
             { n: tickets },
           )} ·{/if}
         {t('find.reference')}

@@ -23,6 +23,7 @@ export type Booking = {
   showtime?: string;
   /** The id of a subscription. Its row has the time of its next date, and counts season tickets. */
   package?: string;
+  isPass?: boolean;
   /** A date of a subscription, which is listed only while the buyer has a choice to make. */
   isInSeason?: boolean;
   /** What has happened to the performance. */
@@ -80,6 +81,7 @@ function fromPackages(order: Order, token: string | undefined, now: number, perf
       href: orderLink(order.id, token),
       reference: order.booking_reference,
       package: id,
+      ...(order.season_tickets?.some((seat) => seat.package === id && seat.pass) ? { isPass: true } : {}),
       title,
       startsAt: next ?? starts.at(-1) ?? items[0]?.starts_at ?? order.placed_at,
       change: !next && dates.some(({ state }) => state === 'postponed') ? 'postponed' : undefined,

@@ -105,6 +105,11 @@
 {/if}
 {#if open.seasonProblem && !keptAt}<ProblemBox problem={open.seasonProblem} retry={() => open.load()} />
 {:else if open.optionsProblem && !keptAt}<ProblemBox problem={open.optionsProblem} retry={() => open.load()} />{/if}
+{#if order.asked?.length && valid.length && !keptAt}
+  {#await import('$domain/orders/Answered.svelte') then { default: Answered }}
+    <Answered {order} {headers} buyer={{ isAhead }} onsaved={(saved) => open.show(saved)} />
+  {/await}
+{/if}
 {#if open.lines}<open.lines.Section {open} {order} />{/if}
 <VenueDirectionsSection {open} />
 {#if token}
@@ -123,11 +128,7 @@
     <TextMe kind="order" about={order} {headers} />
   {/await}
 {/if}
-{#if order.asked?.length && valid.length && !keptAt && isAhead}
-  {#await import('$domain/orders/Answered.svelte') then { default: Answered }}
-    <Answered {order} {headers} onsaved={(saved) => open.show(saved)} />
-  {/await}
-{/if}
+
 {#if !isLarge}{@render invoice()}{/if}
 {#if changes && order.exchanges?.length}<changes.History {order} {zone} />{/if}
 <OrderRefundList {open} {order} {zone} />

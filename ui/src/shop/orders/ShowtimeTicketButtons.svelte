@@ -81,10 +81,15 @@
       {t('calendar')}
     </button>
   {/if}
-  {#if open.allowsExtras(showtime.id)}{@render opens('extras', t('extras.add'))}{/if}
+  {#if open.allowsExtras(showtime.id)}{@render opens(
+      'extras',
+      t(open.extrasAt(showtime.id).every(({ whole_event }) => whole_event) ? 'extras.add.plain' : 'extras.add'),
+    )}{/if}
   {#if changes && open.allows('exchange', showtime, valid) && !open.allows('choice', showtime)}
     <a class="button small" href="/o/{order.id}?change={showtime.id}{open.token && `#${open.token}`}">
-      {changes.t(showtime.timed_entry ? 'change.open.slot' : 'change.open')}
+      {changes.t(
+        showtime.timed_entry ? 'change.open.slot' : showtime.unnumbered ? 'change.open.tickets' : 'change.open',
+      )}
     </a>
   {/if}
   {#if changes && open.allows('resale', showtime, valid)}{@render opens('resale', changes.t('resale.open'))}{/if}

@@ -32,6 +32,7 @@
     <p class="seat">
       <Exact text={seat ? `${seat.section}, ${t('seat.name', { row: seat.row, seat: seat.number })}` : label} />
     </p>
+    {#if ticket.name && (!holder || open.ticketId)}<p translate="no" data-name><strong>{ticket.name}</strong></p>{/if}
     {#if about.some(Boolean)}<p class="small dim">{about.filter(Boolean).join(' · ')}</p>{/if}
     {#if seat && seatNotes(seat)}<p class="notes">{seatNotes(seat)}</p>{/if}
     <p class="printed">

@@ -138,7 +138,13 @@ export class OpenOrder {
 
   allowsExtras(showtime: string): boolean {
     const hasTicket = this.usable.some((ticket) => ticket.showtime === showtime);
-    return hasTicket && !this.keptAt && !this.isExchangePending && this.offers.sellsExtras(showtime);
+    return (
+      hasTicket && !this.keptAt && !this.isExchangePending && this.extrasAt(showtime).some(({ on_sale }) => on_sale)
+    );
+  }
+
+  extrasAt(showtime: string): Schemas['OfferedExtra'][] {
+    return this.offers.extrasAt(showtime, this.usable);
   }
 
   /** Whether the buyer may give a ticket back, by its event's rule or because its date has changed. */

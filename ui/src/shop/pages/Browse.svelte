@@ -108,7 +108,7 @@
   /** A programme of several organizations has no profile that says so, and asks once its events are shown. */
   const isShared = $derived(!!result && !get('organization') && !meta('house').length);
   $effect(() => {
-    if (isShared) given(client.GET('/api/v1/packages')).then(({ items }) => (anyHasSubscriptions = items.length > 0), () => undefined);
+    if (isShared) given(client.GET('/api/v1/packages')).then(({ items }) => (anyHasSubscriptions = items.some(({ pass }) => !pass)), () => undefined);
   });
   const offersSubscriptions = $derived(isShared ? anyHasSubscriptions : brand()?.sells_packages);
 </script>

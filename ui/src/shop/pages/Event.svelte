@@ -23,6 +23,7 @@
   import WaitlistLink from '$shop/waitlist/WaitlistLink.svelte';
   import { copy } from '$lib/components/copy';
   import { download } from '$lib/components/download';
+  import { stepText } from '$domain/showtimes/step-text';
   import { listed, type Tier } from '$domain/seat-map/tiers';
   import { here, rename, routeOf } from '$lib/navigation/router.svelte';
   import { directions } from '$shop/showtimes/directions';
@@ -154,6 +155,9 @@
       {#if unpayable}
         {#await import('$shop/showtimes/UnpayableNotice.svelte') then { default: Unpayable }}<Unpayable days={unpayable.sale.transfer_days ?? 0} />{/await}
       {/if}
+      {#if brand()?.sells_passes}
+        {#await import('$shop/subscriptions/event-page-parts') then { PassList, readPasses }}{#await readPasses(id) then passes}{#if passes.length}<PassList {passes} />{/if}{:catch}{/await}{:catch}{/await}
+      {/if}
       {#if coming.length > 3 && !week}
         <div class="chips" role="group" aria-label={say('view')}>
           <button class="chip" type="button" aria-pressed={!asMonth} onclick={() => keepInAddress(id, { view: '', month: '' })}>{say('view.list')}</button>
@@ -201,6 +205,7 @@
   {@const price = lowest(s)}
   {@const way = wayTo(s, now())}
   {@const sells = way === 'seats'}
+  {@const choose = say(s.unnumbered ? 'choose.tickets' : 'choose.seats')}
   <li class="showtime" class:sells>
     <span class="day">{date(s.starts_at, zone(s), { day: 'numeric' }).replace(/\D/g, '')}</span>
     <div class="about">
@@ -208,7 +213,7 @@
       <div class="small dim more">
         {#if price && sells}
           <details ontoggle={() => readMemberTiers(s)}><summary><span><Filled text={say(price.amount ? 'price.from' : 'price.free')} price={money(price, true)} /></span></summary>
-            <ul class="plain">{#each pricesOf(s) as [name, { total, usual }], n (n)}<li><span>{name}</span><span class="num"><Usual price={usual && money(usual.total)} /> <Exact text={money(total)} /></span></li>{/each}</ul></details>
+            <ul class="plain">{#each pricesOf(s) as [name, type], n (n)}{@const { total, usual } = type}<li><span>{name}{#if stepText(type, zone(s))}<br />{stepText(type, zone(s))}{/if}</span><span class="num"><Usual price={usual && money(usual.total)} /> <Exact text={money(total)} /></span></li>{/each}</ul></details>
         {/if}
         {#if state.word}<span class={state.kind} class:tag={state.kind !== 'ok'}>{state.word}{#if left}{' '}(<Exact text={left} />){/if}</span>{/if}
         {#if sells && lateSaleText(s)}<span>{lateSaleText(s)}</span>{/if}
@@ -220,11 +225,11 @@
     {#if s.queue && (sells || way === 'later')}<a class="button small" class:main={sells || opensIn(s) < COUNTED_DOWN_MS} href="/q/{s.id}" aria-label="{say('queue.join')}, {day(s.starts_at, zone(s))}">{say('queue.join')}</a>{/if}
     {#if sells && s.queue}
       <!-- The queue leads to the seats. -->
-    {:else if sells}<a class="button small go" href="/s/{s.id}" aria-label="{say('choose.seats')}, {day(s.starts_at, zone(s))}"><span>{say('choose.seats')}</span><svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M5 12h14m-6-6 6 6-6 6" /></svg></a>
+    {:else if sells}<a class="button small go" href="/s/{s.id}" aria-label="{choose}, {day(s.starts_at, zone(s))}"><span>{choose}</span><svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M5 12h14m-6-6 6 6-6 6" /></svg></a>
     {:else if way === 'waitlist'}
       <WaitlistLink showtime={s} quiet />
       <!-- Seats that need a code may be left. -->
-      {#if !waitingFor(s).open || !waitingFor(s).sold_out}<a class="button quiet small" href="/s/{s.id}">{say('look')}</a>{/if}
+      {#if !waitingFor(s).open || !waitingFor(s).sold_out}<a class="button quiet small" href="/s/{s.id}">{say(s.unnumbered ? 'next.details' : 'look')}</a>{/if}
     {:else if way === 'later' && s.sale.opens_at}
       {@const from = s.sale.opens_at}
       <span class="row">{#await import('$shop/sale-alerts/SaleAlert.svelte') then { default: SaleAlert }}<SaleAlert showtime={s} {from} />{:catch}{/await}

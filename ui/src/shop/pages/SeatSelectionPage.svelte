@@ -71,7 +71,7 @@
     const status = statusAt(showtime.sale, now());
     const hasBenefits = !isSeason && (mayBeMember() || joiningAt(showtime.organization));
     const hasPresale = wayOf(status) === 'later' && showtime.presales?.length;
-    if (!hasBenefits && !hasPresale && status !== 'members_only') return undefined;
+    if (!hasBenefits && !hasPresale && status !== 'members_only' && !showtime.only_for?.length) return undefined;
     const access = new (await import('$shop/memberships/seat-page-parts')).SeatAccess(showtime, hold);
     await access.load();
     return access;
@@ -107,6 +107,7 @@
       if (made.voucher && !sale)
         await (await import('$shop/seat-picker/deferred-parts')).applyPromoCode(made).catch(() => undefined);
       made.setHold(own.hold);
+      made.heldAtFirst = own.hold;
       made.unpaid = own.unpaid;
       made.restore(saved);
       [selection, season] = [made, sale];
@@ -169,7 +170,7 @@
 {:else if event && selection}
   {@const { starts_at: start, queue } = selection.showtime}
   {@const zone = selection.showtime.zone ?? 'UTC'}
-  {@const back = season ? `/subscriptions/${id}` : eventLink(selection.showtime)}
+  {@const back = season?.link ?? eventLink(selection.showtime)}
   {@const local = yourTime(start, zone)}
   {@const turnEnd = queue ? untrack(now) + (queued(id).until ?? 0) - Date.now() : 0}
   <SeatPicker {selection} {event} bind:paused bind:map bind:list>

@@ -1,11 +1,11 @@
 <!-- The subscriptions on sale, or with `id` one of them. -->
 <script lang="ts">
-  import { here } from '$lib/navigation/router.svelte';
+  import { go, here } from '$lib/navigation/router.svelte';
   import { problemOf } from '$lib/api/problem';
   import { home, ofHouse, wear } from '$lib/components/brand.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import Title from '$lib/components/Title.svelte';
-  import { readOffer, readOffers } from '$domain/subscriptions/offer';
+  import { offerLink, readOffer, readOffers } from '$domain/subscriptions/offer';
   import SubscriptionOfferList from '$shop/subscriptions/SubscriptionOfferList.svelte';
   import SubscriptionOfferPage from '$shop/subscriptions/SubscriptionOfferPage.svelte';
   import { t } from 'texts:subscriptions';
@@ -15,8 +15,10 @@
   const organization = $derived(new URLSearchParams(here.query).get('organization'));
   const loading = $derived.by(async () => {
     void attempts;
-    if (!id) return readOffers(organization ? { organization } : {});
+    if (!id) return (await readOffers(organization ? { organization } : {})).filter(({ pass }) => !pass);
     const offer = await readOffer(id);
+    // A pass is offered on its event's page.
+    if (offer.pass) return go(offerLink(offer), true);
     void wear(offer.organization);
     return offer;
   });
@@ -35,7 +37,7 @@
     {#if found.length}<SubscriptionOfferList offers={found} heading="h2" />
     {:else}<p><a class="button main" href={home()}>{t('back.programme')}</a></p>{/if}
     <p class="rule">{t('season.already')} <a href="/renew{ofHouse()}">{t('season.renew.code')}</a></p>
-  {:else}
+  {:else if found}
     <Title text={found.name} />
     <SubscriptionOfferPage offer={found} />
   {/if}

@@ -119,7 +119,7 @@
       {#if lead}<p class="say">{lead}</p>{/if}
       {#if place.trouble}<p class="small" data-trouble>{tell(ticket ? 'room.trouble.kept' : 'room.trouble')}</p>{/if}
       {#if held && stage !== 'admitted'}<a class="button main" href="/basket">{tell('room.basket')}</a>{/if}
-      {#if stage === 'admitted'}<a class="button main" href={seatsLink}>{say('choose.seats')}</a>
+      {#if stage === 'admitted'}<a class="button main" href={seatsLink}>{say(showtime.unnumbered ? 'choose.tickets' : 'choose.seats')}</a>
       {:else if stage === 'lapsed'}<button class="button" class:main={!held} type="button" disabled={place.isProving} onclick={() => place.join().catch(() => undefined)}>{tell('room.again')}</button>
       {:else if stage === 'sold_out' && showtime.waitlist.open}<a class="button" class:main={!held} href="/w/{id}">{tell('room.waitlist')}</a>{/if}
       {#if stage === 'sold_out' || stage === 'closed'}<a href="/e/{event.id}">{say('back.event')}</a>{/if}

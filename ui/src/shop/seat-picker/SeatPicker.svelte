@@ -49,7 +49,7 @@
   /** With very large text or zoom the prices would fill the first screen, so they come after the plan and the bar. */
   const cramped = new MediaQuery('(max-height: 30rem) and (max-width: 33.99rem)');
 
-  const selling = $derived(sells() && isSelling(selection.status));
+  const selling = $derived(sells() && isSelling(selection.status) && selection.status !== 'holders_only');
   const soldOut = $derived(
     selection.knowsAvailability &&
       !lines.length &&
@@ -213,7 +213,7 @@
       </button>
     {:else if later && house.areas.length > 1}<later.Areas {selection} {canChoose} />{/if}
     {#if later && lines.length && house.count}<later.Chosen {selection} />{/if}
-    {#if selling && selection.status !== 'code_only'}
+    {#if selling && selection.most && selection.status !== 'code_only'}
       <div class="small dim">
         {selection.season?.priceNote}
         {t('prices.whole')}

@@ -62,7 +62,7 @@
     <h2>{t(`problem.${whyNothingSells()}`)}</h2>
     <p>{t(`problem.${whyNothingSells()}.more`)}</p>
   </div>
-{:else if access && (status === 'members_only' || (wayOf(status) === 'later' && showtime.presales?.length))}
+{:else if access && (status === 'members_only' || status === 'holders_only' || (wayOf(status) === 'later' && showtime.presales?.length))}
   <!-- Members and presales have a notice of their own. -->
 {:else if !selling || isRestricted(status)}
   <div class="note warn">

@@ -12,11 +12,13 @@
 
   let { selection }: { selection: Selection } = $props();
 
-  const types = $derived.by(() => {
+  const priced = $derived.by(() => {
     void selection.offers;
     const { house, filter } = selection;
-    const priced = typeof filter === 'number' ? house.tiers.slice(filter, filter + 1) : house.tiers;
-    return partyTypes(house.tiers, priced).filter(
+    return typeof filter === 'number' ? house.tiers.slice(filter, filter + 1) : [...house.tiers];
+  });
+  const types = $derived.by(() => {
+    return partyTypes(selection.house.tiers, priced).filter(
       ({ name, companion }) => !companion || selection.spaces || selection.party[name],
     );
   });
@@ -42,7 +44,8 @@
 <ul class="plain">
   {#each types as { name, description, from, to, usual, left, companion } (name)}
     {@const price = priceRange(from, to)}
-    {@const label = inLanguage(name) || t('pick.tickets')}
+    {@const label =
+      inLanguage(name) || (selection.season?.offer.pass ? selection.season.offer.name : t('pick.tickets'))}
     <li>
       <div>
         <b>{label}</b>
@@ -51,6 +54,12 @@
           {#if priceRange(...usual) !== price}<UsualPrice price={priceRange(...usual)} />{/if}
         </span>
         {#if left !== undefined}<strong class="small">{leftText(left)}</strong>{/if}
+        {#if priced.some( (tier) => tier.types.some(({ steps }) => steps?.length) )}{#await import('$domain/showtimes/step-text') then { stepTexts }}{#each stepTexts(priced, name, selection.showtime.zone ?? 'UTC', inLanguage) as text, n (n)}<span
+                class="small"
+                data-step
+              >
+                {text}
+              </span>{/each}{:catch}{/await}{/if}
         {#if description}<span class="small dim">{inLanguage(description)}</span>
         {:else if companion}<span class="small dim">{t('pick.companion')}</span>{/if}
       </div>

@@ -26,7 +26,7 @@ export function placesLine({ lines, types, party, size }: Selection): string {
 
 /** The total, or what is still to do. */
 export function totalLine(selection: Selection): string {
-  const { charged, missing, size, filter, house, people, hold, isInBasket, access } = selection;
+  const { charged, missing, size, filter, house, people, hold, isInBasket } = selection;
   const sum = hold && isInBasket ? ticketsTotal(hold) : total(charged);
   if (sum) return missing ? t('pick.more', { n: missing }) : money(sum);
   const tier = typeof filter === 'number' && house.tiers[filter];
@@ -36,7 +36,7 @@ export function totalLine(selection: Selection): string {
   const tickets = tier
     ? people.flatMap((name) => paidBy(tier, name) ?? []).map((type) => ({ tier, type, quantity: 1 }))
     : [];
-  const price = total(access?.charged(tickets) ?? tickets);
+  const price = total(selection.priced(tickets));
   if (price) return t('pick.for', { price: money(price, true), n: size });
   return house.count ? t('pick.choose', { n: size }) : t('choose.tickets');
 }

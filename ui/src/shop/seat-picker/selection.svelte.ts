@@ -24,6 +24,7 @@ import {
 } from '$domain/seat-map/party';
 import { hasSpaces, isSpace, savedNeed, saveNeed, spacesIn } from '$domain/seat-map/wheelchair-need';
 import { allowHeld } from '$domain/seat-map/quotas';
+import { atSteps, type Tickets } from '$domain/seat-map/steps';
 import { best, type SaleStatus, statusAt, wayOf } from '$domain/showtimes/sale-status';
 import type { SeasonSale } from '$shop/subscriptions/sale.svelte';
 import { type LiveSeats, placesWith } from './live-seats.svelte';
@@ -89,7 +90,8 @@ export class Selection {
   proposeAgain: ((said?: string) => void) | undefined;
   /** Reading it makes the house's ticket types reactive. */
   offers = $state(0);
-  readonly most: number;
+  /** The hold as it was when the prices were read, whose price steps are without its tickets. */
+  heldAtFirst: Hold | undefined = $state.raw();
   /** Seats that a smaller party gave up. Turning an adult into a child takes two steps, and must not cost a seat. */
   private spare: Place[] = [];
 
@@ -97,8 +99,7 @@ export class Selection {
   readonly people = $derived(peopleOf(this.types, this.party));
   readonly size = $derived(partySize(this.party));
   readonly missing = $derived(this.size - places(this.lines));
-  /** The lines at the prices that the basket will charge. */
-  readonly charged = $derived.by(() => this.access?.charged(this.lines) ?? this.lines);
+  readonly charged = $derived.by(() => this.priced(this.lines));
   readonly seats = $derived(new Set(seatsIn(this.lines)));
   readonly chosenSpaces = $derived(spacesIn(this.lines));
   /** Where nothing is numbered there are no spaces to choose. */
@@ -133,8 +134,17 @@ export class Selection {
     readonly season?: SeasonSale,
     /** If there is a presale, or the buyer may be a member. */
     readonly access?: SeatAccess,
-  ) {
-    this.most = Math.min(showtime.max_places_per_order ?? 10, showtime.max_places_per_buyer ?? Infinity);
+  ) {}
+
+  get most(): number {
+    const { max_places_per_order: perOrder, max_places_per_buyer: perBuyer } = this.showtime;
+    return Math.min(perOrder ?? 10, perBuyer ?? Infinity, this.access?.holderTickets ?? Infinity);
+  }
+
+  /** These tickets at the prices that the basket will charge. */
+  priced<T extends Tickets>(lines: T[]): T[] {
+    const stepped = atSteps(lines, this.heldAtFirst);
+    return this.access?.charged(stepped) ?? stepped;
   }
 
   /** Whether the seats' states have arrived. Unlike `house.known` it is reactive, and is read again after each count. */
@@ -241,7 +251,7 @@ export class Selection {
   typesChanged(): void {
     const { people } = this;
     this.countQuotas();
-    this.party = partyOf(this.types, people.length ? people : ['']);
+    this.party = partyOf(this.types, (people.length ? people : ['']).slice(0, this.most));
   }
 
   /** Chooses what a hold has. */

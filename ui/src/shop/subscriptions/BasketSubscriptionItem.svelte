@@ -4,7 +4,7 @@
   import { money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import { byNumber, seatNotes } from '$domain/showtimes/rows';
-  import { placesLine, typeOf, whenOf } from './subscription-text';
+  import { placesLine, textFor, typeOf, whenOf } from './subscription-text';
   import { t } from 'texts:subscriptions';
 
   type Dates = NonNullable<Schemas['Hold']['package']>['dates'];
@@ -20,13 +20,15 @@
     <li class="seat">
       <span>
         <strong><Exact text={placesLine([seat])} /></strong><br />
-        <span class="small">{[t('season.ticket'), typeOf(seat), seatNotes(seat)].filter(Boolean).join(' · ')}</span>
+        <span class="small">
+          {[textFor(hold.package, 'season.ticket'), typeOf(seat), seatNotes(seat)].filter(Boolean).join(' · ')}
+        </span>
       </span>
       <span class="num"><Exact text={money(seat.price, true)} /></span>
     </li>
   {/each}
 </ul>
-<p class="small dim">{t('season.held.fees')}</p>
+<p class="small dim">{textFor(hold.package, 'season.held.fees')}</p>
 {#if changed.length}
   <div class="note warn small" data-substitutes>
     <strong>{t('season.held.other', { n: changed.length })}</strong>

@@ -11,7 +11,7 @@
 </script>
 
 {#await loading then offers}
-  {#each offers.filter((offer) => includedDates(offer).some((date) => date.event === event)) as offer (offer.id)}
+  {#each offers.filter((offer) => !offer.pass && includedDates(offer).some((date) => date.event === event)) as offer (offer.id)}
     <p class="note" data-part-of>
       <a href={offerLink(offer)}><strong>{t('season.part', { name: offer.name })}</strong></a><br />
       <span class="small">

@@ -12,7 +12,7 @@
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { seatNotes } from '$domain/showtimes/rows';
-  import { labelsLine, placesLine, whenOf } from './subscription-text';
+  import { labelsLine, placesLine, textFor, whenOf } from './subscription-text';
   import { type Evening, type Night, soldSeats } from './season-showtimes';
   import { t } from 'texts:subscriptions+tickets';
 
@@ -36,6 +36,7 @@
   const { changes, options, headers, paying, placeOf: nameOf } = $derived(open);
   const showtime = $derived(open.showtimes[first.showtime]);
   const poster = $derived(posterFile(open.events[first.event]));
+  const seat = $derived(order.season_tickets?.find((one) => one.package === subscription));
   const about = $derived(`${first.title}, ${whenOf(first)}`);
   const ticketsOf = (some: Evening[]) => order.tickets.filter(({ id }) => some.some(({ ticket }) => ticket === id));
   const valid = $derived(ticketsOf(evenings).filter(({ state }) => state === 'valid'));
@@ -63,13 +64,19 @@
         paid.currency,
       ),
     );
-    if (status === 'passed_on') return t('season.note.passed_on', { name: holder?.name ?? '', n: group.length });
+    if (status === 'passed_on')
+      return textFor(seat, 'season.note.passed_on', { name: holder?.name ?? '', n: group.length });
     if (status === 'returned' && ticketsOf(group).some(({ resale }) => resale === 'wanted_back'))
       return t('season.note.wanted_back');
-    if (status === 'returned') return t('season.note.returned', { sum: share, n: group.length });
-    if (status === 'resold' || status === 'refunded' || status === 'postponed') return t(`season.note.${status}`);
+    if (status === 'returned') return textFor(seat, 'season.note.returned', { sum: share, n: group.length });
+    if (status === 'resold' || status === 'refunded' || status === 'postponed')
+      return textFor(seat, `season.note.${status}`);
     if (status !== 'upcoming') return '';
-    return !card_admits ? t('season.own.ticket') : group.some(tagOf) ? t('season.note.card') : '';
+    return !card_admits
+      ? textFor(seat, 'season.own.ticket')
+      : group.some(tagOf)
+        ? textFor(seat, 'season.note.card')
+        : '';
   }
 
   function toggle(wanted: Form, button: HTMLElement): void {
@@ -165,7 +172,10 @@
           {t('season.change')}
         </a>
       {/if}
-      {#if open.allowsExtras(first.showtime)}{@render opens('extras', t('extras.add'))}{/if}
+      {#if open.allowsExtras(first.showtime)}{@render opens(
+          'extras',
+          t(open.extrasAt(first.showtime).every(({ whole_event }) => whole_event) ? 'extras.add.plain' : 'extras.add'),
+        )}{/if}
       {#if own.length}{@render opens('pass', t('season.pass'))}{/if}
       {#if allows('resale')}{@render opens('give', t('season.give'))}{/if}
       {#if refundable.length}{@render opens('refund', t('return'))}{/if}
@@ -197,13 +207,23 @@
     <div role="status">
       {#if isTakenBack && !work.problem}
         <p class="note good small">
-          <Filled text={t(movedOf(own).length ? 'season.taken.moved' : 'season.taken')} seats={placesLine(own)} />
+          <Filled
+            text={textFor(seat, movedOf(own).length ? 'season.taken.moved' : 'season.taken')}
+            seats={placesLine(own)}
+          />
         </p>
       {/if}
     </div>
     {#if form === 'pass'}
       <div class="note">
-        <PassOn isBare tickets={own} more={t('season.pass.more')} {nameOf} {headers} onpassed={showPassed} />
+        <PassOn
+          isBare
+          tickets={own}
+          more={textFor(seat, 'season.pass.more')}
+          {nameOf}
+          {headers}
+          onpassed={showPassed}
+        />
       </div>
     {:else if form === 'give' && changes && options}
       <changes.ResaleForm
@@ -212,7 +232,7 @@
         {options}
         {headers}
         {nameOf}
-        how={t('season.give.more')}
+        how={textFor(seat, 'season.give.more')}
         refundLabel={t('return')}
         onchanged={() => open.load()}
         onclose={close}

@@ -14,7 +14,7 @@
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { seatNotes } from '$domain/showtimes/rows';
-  import { placesLine, typeOf, whenOf } from './subscription-text';
+  import { placesLine, textFor, typeOf, whenOf } from './subscription-text';
   import { type Evening, nextEvening, type SeasonTicket } from './season-showtimes';
   import { t } from 'texts:order+subscriptions';
 
@@ -36,9 +36,11 @@
   const wallets = $derived(open.house?.wallets ?? []);
   const about = $derived([typeOf(ticket, open.house), seatNotes(ticket)].filter(Boolean).join(' · '));
 
+  const givenName = ({ id, pass }: SeasonTicket) =>
+    pass ? open.order?.tickets.find((one) => one.season_ticket === id && !one.holder)?.name : undefined;
   /** Standing places have the same label, so they are numbered. */
   const nameOf = (one: SeasonTicket) =>
-    one.area && tickets.length > 1 ? `${one.label} (${tickets.indexOf(one) + 1})` : one.label;
+    givenName(one) ?? (one.area && tickets.length > 1 ? `${one.label} (${tickets.indexOf(one) + 1})` : one.label);
   function howSoon({ starts_at, zone }: Evening): string {
     const days = (Date.parse(dayKey(starts_at, zone)) - Date.parse(dayKey(new Date(now).toISOString(), zone))) / DAY_MS;
     return new Intl.RelativeTimeFormat(language(), { numeric: 'auto' }).format(days || 0, 'day');
@@ -69,7 +71,9 @@
   >
     <div class="name">
       {#if href}<h3><a {href}>{ticket.package_name}</a></h3>{:else}<h2>{ticket.package_name}</h2>{/if}
-      <p class="small">{[t('season.ticket'), ticket.name].filter(Boolean).join(' · ')}</p>
+      <p class="small">
+        {[textFor(ticket, 'season.ticket'), givenName(ticket) ?? ticket.name].filter(Boolean).join(' · ')}
+      </p>
     </div>
     {#if next}
       {#if posterFile(event)}<img
@@ -87,11 +91,11 @@
             <Filled text={t('season.sits')} seats={placesLine([next])} />
           </strong>{/if}
       </p>
-    {:else}<p class="small next">{t('season.next.none')}</p>{/if}
+    {:else}<p class="small next">{textFor(ticket, 'season.next.none')}</p>{/if}
   </div>
   <div class="stub">
     {#if tickets.length > 1}
-      <div class="chips no-print" role="group" aria-label={t('season.card.for')}>
+      <div class="chips no-print" role="group" aria-label={textFor(ticket, 'season.card.for')}>
         {#each tickets as one (one.id)}
           <button class="chip" type="button" aria-pressed={one === ticket} onclick={() => (chosen = one.id)}>
             <Exact text={nameOf(one)} />
@@ -100,8 +104,8 @@
       </div>
     {/if}
     <div class="code" class:blank={!code} data-card={ticket.id}>
-      {#if code}<img src={asAddress(code)} alt={t('season.card.code', { seat: nameOf(ticket) })} />
-      {:else if !ticket.card.code}{t('season.card.none')}{/if}
+      {#if code}<img src={asAddress(code)} alt={textFor(ticket, 'season.card.code', { seat: nameOf(ticket) })} />
+      {:else if !ticket.card.code}{textFor(ticket, 'season.card.none')}{/if}
     </div>
     <p>
       <strong class="title"><Exact text={placesLine([ticket])} /></strong>
@@ -109,11 +113,14 @@
     </p>
     {#if next?.status === 'upcoming' && !next.card_admits}
       <p class="note warn small">
-        {t('season.own.ticket')} <a href="/t/{next.ticket}">{t('season.show', { n: 1 })}</a>
+        {textFor(ticket, 'season.own.ticket')} <a href="/t/{next.ticket}">{t('season.show', { n: 1 })}</a>
       </p>
     {/if}
     <p class="small dim">
-      {t('season.card.more')}<br /><Filled text={t('order.reference')} reference={ticket.booking_reference} />
+      {textFor(ticket, 'season.card.more')}<br /><Filled
+        text={t('order.reference')}
+        reference={ticket.booking_reference}
+      />
     </p>
   </div>
 </div>
@@ -125,23 +132,23 @@
       {/await}
     {/if}
     <button class="button small" type="button" disabled={work.busy} onclick={print}>
-      {t('season.print', { n: open.seasonTickets.length })}
+      {textFor(ticket, 'season.print', { n: open.seasonTickets.length })}
     </button>
     <button class="button quiet small" type="button" onclick={() => (isAsking = !work.busy)}>
-      {t('season.lost')}
+      {textFor(ticket, 'season.lost')}
     </button>
   </div>
 {/if}
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
 <div role="status">
-  {#if replaced === ticket.id}<p class="note good no-print">{t('season.lost.done')}</p>{/if}
+  {#if replaced === ticket.id}<p class="note good no-print">{textFor(ticket, 'season.lost.done')}</p>{/if}
 </div>
 {#if isAsking}
   <Ask
-    title={t('season.lost.ask', { seat: nameOf(ticket) })}
+    title={textFor(ticket, 'season.lost.ask', { seat: nameOf(ticket) })}
     more={t('season.lost.more')}
-    does={t('season.lost.do')}
-    not={t('season.lost.keep')}
+    does={textFor(ticket, 'season.lost.do')}
+    not={textFor(ticket, 'season.lost.keep')}
     onyes={replace}
     onno={() => (isAsking = false)}
   />

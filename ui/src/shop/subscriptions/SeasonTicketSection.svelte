@@ -10,7 +10,7 @@
   import { byNumber } from '$domain/showtimes/rows';
   import SeasonTicketCard from './SeasonTicketCard.svelte';
   import ContinuingPackageNotice from './ContinuingPackageNotice.svelte';
-  import { whenOf } from './subscription-text';
+  import { textFor, whenOf } from './subscription-text';
   import RenewalInvitationNotice from './RenewalInvitationNotice.svelte';
   import SeasonShowtimeRow from './SeasonShowtimeRow.svelte';
   import { allowanceOf, countToCome, hasEnded, nightsOf, renewalOf } from './season-showtimes';
@@ -27,8 +27,11 @@
   };
   let { open, order, id, href, onrefunded }: Props = $props();
   const MINUTE_MS = 60_000;
+  const positionOf = (id: string) => order.tickets.findIndex(({ season_ticket }) => season_ticket === id);
   const tickets = $derived(
-    open.seasonTickets.filter((ticket) => ticket.package === id).sort((a, b) => byNumber(a.label, b.label)),
+    open.seasonTickets
+      .filter((ticket) => ticket.package === id)
+      .sort((a, b) => byNumber(a.label, b.label) || positionOf(a.id) - positionOf(b.id)),
   );
   const renewal = $derived(renewalOf(tickets));
   const minute = $derived(Math.floor(now() / MINUTE_MS) * MINUTE_MS);
@@ -45,9 +48,9 @@
       if (freeLeft < left)
         texts.push(t(freeLeft ? 'season.left.later' : 'season.left.fee', { n: freeLeft, fee: money(fee, true) }));
       if (minutes) texts.push(t('season.left.until', { period: noticePeriod(minutes, language()) }));
-    } else if (exchanges) texts.push(t('season.left.none'));
+    } else if (exchanges) texts.push(textFor(tickets[0], 'season.left.none'));
     if (returns) texts.push(t('season.left.returns', { n: returns }));
-    if (differs) texts.push(t('season.left.differs'));
+    if (differs) texts.push(textFor(tickets[0], 'season.left.differs'));
     return texts.join(' ');
   });
 </script>
@@ -87,7 +90,7 @@
     {#if renewal}<RenewalInvitationNotice {renewal} zone={tickets[0].evenings[0]?.zone ?? 'UTC'} />{/if}
     <SeasonTicketCard {open} {tickets} {href} now={minute} />
     <ContinuingPackageNotice {open} order={order.id} {tickets} />
-    {#if href}
+    {#if href || tickets[0].pass}
       <details>
         <summary>{toCome ? t('season.coming.change', { n: toCome }) : t('season.over')}</summary>
         {@render dates()}

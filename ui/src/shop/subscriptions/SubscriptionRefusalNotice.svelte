@@ -3,7 +3,7 @@
   import type { Problem } from '$lib/api/problem';
   import Filled from '$lib/components/Filled.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
-  import { placesLine, whenOf } from './subscription-text';
+  import { placesLine, textFor, whenOf } from './subscription-text';
   import type { Offer } from '$domain/subscriptions/offer';
   import { t } from 'texts:subscriptions';
 
@@ -18,7 +18,7 @@
 
 {#if date && kind}
   <div class="note warn" role="alert" data-refusal>
-    <h2>{t(kind === 'full' ? 'season.refused.full' : 'season.refused')}</h2>
+    <h2>{textFor(offer, kind === 'full' ? 'season.refused.full' : 'season.refused')}</h2>
     <p>
       <Filled
         text={t(`season.refused.${kind}.more`)}

@@ -6,7 +6,7 @@ import type { House } from '$domain/seat-map/house';
 import type { Tier } from '$domain/seat-map/tiers';
 import { datesLine } from './subscription-text';
 import { SeasonFeed } from './feed';
-import { includedDates, type Offer, postersOf, readOffer, tiersOfOffer } from '$domain/subscriptions/offer';
+import { includedDates, type Offer, offerLink, postersOf, readOffer, tiersOfOffer } from '$domain/subscriptions/offer';
 import SubscriptionRefusalNotice from './SubscriptionRefusalNotice.svelte';
 import SubstituteSeatNotice from './SubstituteSeatNotice.svelte';
 import { t } from 'texts:subscriptions';
@@ -36,7 +36,12 @@ export class SeasonSale {
     home: Schemas['Showtime'],
   ) {
     const { id, name: title, organization } = offer;
-    this.tiers = tiersOfOffer(offer);
+    const tiers = tiersOfOffer(offer);
+    // A pass with one price would be called after its band, which is often "Day ticket".
+    const isOnePass = offer.pass && offer.prices.length === 1;
+    this.tiers = isOnePass
+      ? tiers.map((tier) => ({ ...tier, name: title, types: tier.types.map((type) => ({ ...type, name: title })) }))
+      : tiers;
     this.event = { title, organization, images: postersOf(offer) };
     this.showtime = {
       ...home,
@@ -44,6 +49,7 @@ export class SeasonSale {
       on_sale_from: offer.on_sale_from ?? null,
       presales: offer.presales ?? [],
       runs_until: null,
+      only_for: [],
       max_places_per_order: offer.max_places_per_order,
       sale: saleOf(offer, home.sale),
       queue: false,
@@ -52,6 +58,9 @@ export class SeasonSale {
     };
   }
 
+  get link(): string {
+    return offerLink(this.offer);
+  }
   get dates(): string {
     return datesLine(includedDates(this.offer));
   }

@@ -1,12 +1,20 @@
 // A subscription in words.
 import type { Schemas } from '$lib/api/client';
 import { date, dayAndTime, dayKey, list, money, time } from '$lib/i18n/format';
+import { type Key as BaseKey, sayIf, type Values } from '$lib/i18n/words.svelte';
 import { inLanguage } from '$lib/components/brand.svelte';
 import { inWords } from '$domain/showtimes/rows';
 import { headline, includedDates, type Offer } from '$domain/subscriptions/offer';
-import { t } from 'texts:subscriptions';
+import { type Key, t } from 'texts:subscriptions';
 
 type Dated = { starts_at: string; zone: string; postponed?: boolean };
+
+/** A text in the words for a pass, `KEY.pass`, if it is about one and has such a form. */
+export const textFor = (
+  of: { pass?: boolean | null } | null | undefined,
+  key: Key | BaseKey,
+  values?: Values,
+): string => (of?.pass && sayIf(`${key}.pass`, values)) || t(key, values);
 
 export const whenOf = ({ starts_at, zone, postponed }: Dated): string =>
   postponed

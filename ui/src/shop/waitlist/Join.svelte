@@ -107,7 +107,7 @@
     {#if !waitingFor(show.showtime).open}
       <h1>{tell('closed')}</h1>
       <p class="say">{tell('closed.more')}</p>
-      <p><a class="button main" href="/s/{id}">{say('look')}</a></p>
+      <p><a class="button main" href="/s/{id}">{say(show.showtime.unnumbered ? 'next.details' : 'look')}</a></p>
     {:else if joined.some(({ entry }) => entry)}
       <h1 tabindex="-1" bind:this={results}>{tell('joined')}</h1>
       <p class="say">{tell('joined.lead')}</p>

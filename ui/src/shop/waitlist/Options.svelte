@@ -43,7 +43,7 @@
 <details bind:open={opened}>
   <summary>{tell('options')}</summary>
   <div class="stack">
-    {#if form.quantity > 1}<label class="check"><input type="checkbox" bind:checked={form.together} /> {tell('together')}</label>{/if}
+    {#if form.quantity > 1 && !showtime.unnumbered}<label class="check"><input type="checkbox" bind:checked={form.together} /> {tell('together')}</label>{/if}
     {#await sections then names}
       {#if names.length}
         <fieldset class="field"><legend>{tell('sections')}</legend>

@@ -39,7 +39,7 @@
   const { organization } = $derived(order);
   const { offers, headers } = $derived(open);
   const tickets = $derived(open.valid.filter((ticket) => ticket.showtime === showtime).length);
-  const rows = $derived(rowsOf(offers.extras[showtime] ?? [], { chosen, tickets, owned: ownedAt(order, showtime) }));
+  const rows = $derived(rowsOf(open.extrasAt(showtime), { chosen, tickets, owned: ownedAt(order, showtime) }));
   const wanted = $derived({ adds_to: order.id, extras: chosen.map((one) => ({ ...one, showtime })) });
   const quote = new Quote(() => ({ lines: [], wanted, headers }));
   const { basis } = $derived(quote);

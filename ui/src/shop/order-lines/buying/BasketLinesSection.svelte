@@ -18,18 +18,39 @@
   let { contents, lines, offers, wanted, organization }: Props = $props();
   let donations: ReturnType<typeof DonationFields> | undefined = $state();
   const { gift, extras } = $derived(wanted.lines);
+  const chosenFor = (id: string) => extras.filter(({ showtime }) => showtime === id);
   const currency = $derived(lines[0]?.hold.total.currency ?? '');
-  const singles = $derived(
-    lines.filter(({ hold }) => !hold.package && (offers.extras[hold.showtime]?.length || hold.extras?.length)),
+  const visits = $derived(
+    lines.flatMap(
+      ({ hold, show }) =>
+        hold.package?.dates.map((date) => ({ ...date, chosen: chosenFor(date.showtime).map(({ id }) => id) })) ?? {
+          showtime: hold.showtime,
+          event: show.event.id,
+          chosen: hold.extras?.flatMap(({ extra }) => extra ?? []) ?? [],
+        },
+    ),
   );
+  const offeredAt = (showtime: string) => offers.extrasAt(showtime, visits);
+  const isForEvent = ({ whole_event }: Schemas['OfferedExtra']) => whole_event;
+  const singles = $derived(
+    lines.filter(({ hold }) => !hold.package && (offeredAt(hold.showtime).length || hold.extras?.length)),
+  );
+  /** A pass and a ticket may have the same date. An extra for the whole event then goes with the ticket's hold. */
+  const withDate = (showtime: string) =>
+    offeredAt(showtime).filter(
+      (one) =>
+        !isForEvent(one) ||
+        !singles.some(({ hold }) => hold.showtime === showtime) ||
+        chosenFor(showtime).some(({ id }) => id === one.id),
+    );
+  const hasOnlyEventExtras = $derived(visits.every(({ showtime }) => offeredAt(showtime).every(isForEvent)));
   const dates = $derived(
-    lines.flatMap(({ season }) => season?.evenings ?? []).filter(({ showtime }) => offers.extras[showtime]?.length),
+    lines.flatMap(({ season }) => season?.evenings ?? []).filter(({ showtime }) => withDate(showtime).length),
   );
   const hasExtras = $derived(extras.length > 0 || singles.some(({ hold }) => hold.extras?.length));
   const hadDonation = untrack(() => wanted.lines.donations.length > 0);
   /** A renewal asks for no donation, but one that is in the basket must stay within reach. */
   const asksForDonation = $derived(hadDonation || lines.some(({ item }) => !item.renewal));
-  const chosenFor = (id: string) => extras.filter(({ showtime }) => showtime === id);
 
   function step({ showtime }: Schemas['HeldDate'], choice: Choice, by: number): void {
     const own = stepped(chosenFor(showtime), choice, by).map((one) => ({ ...one, showtime }));
@@ -53,24 +74,28 @@
   </section>
 {/if}
 {#if singles.length || dates.length}
-  <BasketOfferDisclosure title={t('extras.offer')} isChosen={hasExtras}>
+  <BasketOfferDisclosure title={t(hasOnlyEventExtras ? 'extras.offer.plain' : 'extras.offer')} isChosen={hasExtras}>
     <p class="small dim">{t('extras.more')}</p>
     {#each singles as line (line)}
-      {#if lines.length > 1}<h2>{line.title}, {line.when}</h2>{/if}
-      <HeldExtraList {line} {contents} {offers} />
+      {#if lines.length > 1}<h2>
+          {offeredAt(line.hold.showtime).every(isForEvent) ? line.title : `${line.title}, ${line.when}`}
+        </h2>{/if}
+      <HeldExtraList {line} {contents} {offers} {visits} />
     {/each}
     {#each dates as date, n (n)}
       {@const { showtime, title, starts_at: at, zone, places } = date}
-      <details>
-        <summary>
-          {#if date.postponed}{title} · {t('state.postponed')}
-          {:else}{title}, {dayShort(at, zone)}, <Exact text={time(at, zone)} />{/if}
-        </summary>
-        <ExtraQuantityList
-          rows={rowsOf(offers.extras[showtime] ?? [], { chosen: chosenFor(showtime), tickets: places.length })}
-          onstep={(choice, by) => step(date, choice, by)}
-        />
-      </details>
+      {@const rows = rowsOf(withDate(showtime), { chosen: chosenFor(showtime), tickets: places.length })}
+      {@const [once, own] = [rows.filter((row) => row.isForEvent), rows.filter((row) => !row.isForEvent)]}
+      {#if once.length}
+        {#if visits.some(({ event }) => event !== date.event)}<h2>{title}</h2>{/if}
+        <ExtraQuantityList rows={once} onstep={(choice, by) => step(date, choice, by)} />{/if}
+      {#if own.length}<details>
+          <summary>
+            {#if date.postponed}{title} · {t('state.postponed')}
+            {:else}{title}, {dayShort(at, zone)}, <Exact text={time(at, zone)} />{/if}
+          </summary>
+          <ExtraQuantityList rows={own} onstep={(choice, by) => step(date, choice, by)} />
+        </details>{/if}
     {/each}
   </BasketOfferDisclosure>
 {/if}

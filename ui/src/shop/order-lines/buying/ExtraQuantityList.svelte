@@ -14,7 +14,8 @@
   let { rows, onstep, refusal }: Props = $props();
 </script>
 
-{#snippet about({ description, limit, few }: Row)}
+{#snippet about({ description, limit, few, isForEvent }: Row)}
+  {#if isForEvent}<div class="small">{t('extras.whole_event')}</div>{/if}
   {#if description}<div class="small dim">{description}</div>{/if}
   <div class="small" role="status">
     {#if limit}<strong class="dim">{t(`extras.${limit}`)}</strong>

@@ -3,15 +3,16 @@
   import { type Problem, told } from '$lib/api/problem';
   import type { BasketContents, Line } from '$shop/basket/contents.svelte';
   import { extrasOf } from '$domain/basket/tickets';
-  import type { Offers } from '$shop/order-lines/offers.svelte';
+  import type { Offers, Visit } from '$shop/order-lines/offers.svelte';
   import { type Choice, rowsOf, stepped } from './extra-choices';
   import ExtraQuantityList from './ExtraQuantityList.svelte';
   import { t } from 'texts:buying';
 
-  let { line, contents, offers }: { line: Line; contents: BasketContents; offers: Offers } = $props();
+  type Props = { line: Line; contents: BasketContents; offers: Offers; visits: Visit[] };
+  let { line, contents, offers, visits }: Props = $props();
   const { showtime, extras: held = [] } = $derived(line.hold);
   const rows = $derived(
-    rowsOf(offers.extras[showtime] ?? [], { chosen: extrasOf(held), held, tickets: line.tickets.length }),
+    rowsOf(offers.extrasAt(showtime, visits), { chosen: extrasOf(held), held, tickets: line.tickets.length }),
   );
   let refusal: { id: string; text: string } | undefined = $state.raw();
 

@@ -10,6 +10,7 @@ const offer = (id: string, more: Partial<Schemas['OfferedExtra']> = {}): Schemas
   price: euros(500),
   variants: [],
   one_per_ticket: false,
+  whole_event: false,
   on_sale: true,
   closes_at: '2099-01-01T00:00:00Z',
   ...more,

@@ -12,6 +12,7 @@ export type Row = {
   name: string;
   description: string;
   hasVariants?: boolean;
+  isForEvent?: boolean;
   choices: Choice[];
   /** Why no more can be added. */
   limit?: Limit;
@@ -50,7 +51,14 @@ function rowOf(offer: Offered, { chosen, tickets, held, owned = [] }: Situation)
     const pick = { id, variant: one.name };
     return { ...pick, price: one.price ?? price, quantity: total(chosen.filter((other) => isSame(other, pick))) };
   });
-  const row = { key: id, name, description, hasVariants: variants.length > 0, choices };
+  const row = {
+    key: id,
+    name,
+    description,
+    hasVariants: variants.length > 0,
+    choices,
+    ...(offer.whole_event ? { isForEvent: true } : {}),
+  };
   if (!offer.on_sale) return { ...row, limit: 'closed' };
   if (left <= 0) return { ...row, limit: count ? 'all_taken' : 'sold_out' };
   if (offer.one_per_ticket && count + countOf(owned, id) >= tickets) return { ...row, limit: 'per_ticket' };
