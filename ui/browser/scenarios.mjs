@@ -18,6 +18,7 @@ const FILES = {
   'more-than-seats.mjs': 'moreThanSeats',
   'memberships.mjs': 'memberships',
   'one-link.mjs': 'oneLink',
+  'festival-shop.mjs': 'festivalShop',
   'event-page.mjs': 'eventPage',
   'seats.mjs': 'seats',
   'wheelchair.mjs': 'wheelchair',

@@ -27,7 +27,7 @@ async function start(demo) {
     if (url === '/cookie') return response.writeHead(200, { 'content-type': 'text/plain', 'set-cookie': 'seen=yes; SameSite=None; Secure', 'access-control-allow-origin': headers.origin ?? '*', 'access-control-allow-credentials': 'true' }).end(headers.cookie ?? 'none');
     const [number, query] = url.slice(1).split('?');
     const page = pages[Number(number)];
-    return response.writeHead(page ? 200 : 404, { 'content-type': 'text/html; charset=utf-8', ...(query === 'no-policy' ? {} : { 'content-security-policy': policyFor(demo.currentUrls()) }) }).end(page);
+    return response.writeHead(page ? 200 : 404, { 'content-type': 'text/html; charset=utf-8', ...(query === 'no-policy' ? {} : { 'content-security-policy': policyFor([...new Set([...demo.currentUrls(), demo.url])]) }) }).end(page);
   });
   await once(server.listen(SITE_PORT, '127.0.0.1').unref(), 'listening');
   const { items: [{ id }] } = await api(demo, 'GET', '/api/v1/organizations');

@@ -28,7 +28,7 @@ import {
 } from './holds';
 import { notesOf } from './list';
 import { leaveFor } from './nodes';
-import { link, note, problemNote, whenSoldOut } from './parts';
+import { link, note, problemNote, seatless, whenSoldOut } from './parts';
 import { noSpaceNote, otherTimes, replaceQuestion, spaceQuestion } from './questions';
 import { leftText } from '$domain/seat-map/quotas';
 import { isSoon, type Warning } from './warning';
@@ -69,7 +69,7 @@ function refusalView(choice: Choice): Child {
 function endedView(held: Held, tryAgain: () => void): Child {
   const { order, order_status: status } = held.hold;
   if (!order) {
-    const kind = held.showtime.timed_entry ? '.slot' : '';
+    const kind = seatless(held.showtime);
     const again = h('button.button.small', { onclick: tryAgain }, t(`basket.again${kind}`));
     return note('warn', t(`basket.expired${kind}`), nameOf(held), !heldFor(held.showtime.id) && again);
   }
@@ -152,9 +152,11 @@ export class Basket {
     const { seat, section } = seatNamed(line.label);
     const types = line.seat === undefined ? [] : line.tier.types.filter((type) => choice.allows(line, type));
     const onchange = ({ target }: Event) => choice.setType(line, types[(target as HTMLSelectElement).selectedIndex]);
+    const parts = choice.charged.filter(({ key }) => key === line.key);
     const more = new Set([
       section,
       types.length > 1 ? '' : choice.inLanguage(line.type.name),
+
       ...notesOf(line.attributes & ~AISLE),
     ]);
     return h(
@@ -165,8 +167,14 @@ export class Basket {
         {},
         h('strong', {}, exact(line.quantity > 1 ? `${line.quantity} × ${seat}` : seat)),
         h('span.small.dim', {}, [...more].filter((text) => text && text !== seat).join(' · ')),
+        parts.length > 1 &&
+          h(
+            'span.small',
+            {},
+            exact(parts.map(({ quantity, type }) => `${quantity} × ${money(type.further, true)}`).join(' + ')),
+          ),
       ),
-      h('span.num', {}, exact(money(cost(line)))),
+      h('span.num', {}, exact(money({ ...cost(line), amount: sumOf(parts.map((part) => cost(part).amount)) }))),
       removeButton(seat, () => {
         choice.choose(choice.seated(choice.lines.filter((one) => one.key !== line.key)));
         this.focus();
@@ -207,6 +215,7 @@ export class Basket {
     const all = basketFor(showtime);
     const others = all.filter((held) => held.showtime.id !== choice?.showtime.id);
     const lines = choice?.lines ?? [];
+    const charged = choice?.charged ?? [];
     const over = ended.filter((held) => canShareOrder(held.showtime, showtime));
     // Several holds become one order, which needs only one note.
     const notes = [...new Map(over.map((held) => [held.hold.order ?? held.hold.id, held])).values()].map((held) =>
@@ -216,7 +225,7 @@ export class Basket {
     if (!choice && !all.length) return [endings, this.problem && problemNote(this.problem)];
 
     const held = choice?.held;
-    const own = choice?.isHeld && held ? ticketsTotal(held.hold) : total(lines);
+    const own = choice?.isHeld && held ? ticketsTotal(held.hold) : total(charged);
     // Extras are chosen at the checkout, and are still in the holds when the buyer comes back.
     const extras = all.flatMap(({ hold }) => hold.extras ?? []);
     const fees = [once(lines).amount, ...others.map(orderFee)];
@@ -226,7 +235,7 @@ export class Basket {
     const currency = (own ?? others[0]?.hold.total)?.currency;
     // A hold gets a promo code on Usher's own pages. Only those may ask what several holds cost as one order.
     const repeated = repeatedCodes(all).join(', ');
-    const saving = held?.hold.voucher ? (total(lines)?.amount ?? 0) - (own?.amount ?? 0) : 0;
+    const saving = held?.hold.voucher ? (total(charged)?.amount ?? 0) - (own?.amount ?? 0) : 0;
     const price = currency ? money({ amount, currency }) : '';
     const left = Math.min(...all.map(timeLeft));
     const soon = all.filter(isSoon);
@@ -289,14 +298,14 @@ export class Basket {
           h(
             'button.button.quiet.small',
             { onclick: this.thenFocus([held], releaseHold) },
-            t(showtime.timed_entry ? 'basket.release.slot' : 'basket.release'),
+            t(`basket.release${seatless(showtime)}`),
           ),
         ),
       choice &&
         h(
           'p.small.dim',
           {},
-          `${held ? '' : t(showtime.timed_entry ? 'basket.more.slot' : 'basket.more', { time: holdTime })} ${t('prices.whole')}`,
+          `${held ? '' : t(`basket.more${seatless(showtime)}`, { time: holdTime })} ${t('prices.whole')}`,
         ),
     );
     const bar = h(

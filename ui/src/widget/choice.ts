@@ -12,6 +12,7 @@ import { assignTypes, type Party, partyOf, partySize, partyTypes, type PartyType
 import { freeSpaces, hasSpaces, isSpace, savedNeed, saveNeed, spacesIn } from '$domain/seat-map/wheelchair-need';
 import { allowHeld, countOf, readQuotas } from '$domain/seat-map/quotas';
 import { readSeats } from '$domain/seat-map/read';
+import { atSteps } from '$domain/seat-map/steps';
 import { tiersOf } from '$domain/seat-map/tiers';
 import { inWords } from '$domain/showtimes/rows';
 import { basketFor, ended, type Held, heldFor, holdRequest, listeners, loadHold, saveChange } from './holds';
@@ -68,6 +69,8 @@ export class Choice {
   /** The states as the cluster tells them. In the house, seats that the visitor holds are free. */
   private readonly told: Uint8Array;
   private own = new Set<number>();
+  /** The hold as it was when the prices were read, whose price steps are without its tickets. */
+  private heldAtFirst: Schemas['Hold'] | undefined;
   private unanswered: Basket['unanswered'];
   private readonly feed: Feed;
   private looking: Promise<undefined> | undefined;
@@ -114,6 +117,7 @@ export class Choice {
     choice.needsSpace = savedNeed() ?? basketFor(showtime).some(({ hold }) => hold.places.some(isSpace));
     choice.party = withinSpaces(choice.types, choice.needsSpace ? withCompanion(choice.types, choice.party) : choice.party, Number(choice.needsSpace));
     choice.follow();
+    choice.heldAtFirst = choice.held?.hold;
     choice.wheelchair = choice.needsSpace && !choice.lines.length && hasSpaces(choice.house);
     allowHeld(choice.house.tiers, choice.held?.lines ?? []);
     choice.countParty();
@@ -143,6 +147,11 @@ export class Choice {
   /** Whether exactly what is selected is held. */
   get isHeld(): boolean {
     return !!this.held && isSame(this.lines, this.held.lines);
+  }
+
+  /** The lines at the prices that the basket charges. */
+  get charged(): Line[] {
+    return atSteps(this.lines, this.isHeld ? this.held?.hold : this.heldAtFirst);
   }
 
   /** Where nothing is numbered there are no spaces to choose. */

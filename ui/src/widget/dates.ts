@@ -20,7 +20,7 @@ export class Dates {
   private shown = PAGE;
   private readonly venues = new Map<string, string>();
 
-  constructor(private readonly all: Showtime[], private readonly open: (showtime: string) => void, private readonly changed: () => void, private readonly picker?: SlotPicker) {}
+  constructor(private readonly all: Showtime[], private readonly open: (showtime: string) => void, private readonly changed: () => void, private readonly picker?: SlotPicker, private readonly passes: Schemas['OfferedPass'][] = []) {}
 
   get coming(): Showtime[] {
     return upcoming(this.all, cluster.now());
@@ -75,6 +75,14 @@ export class Dates {
       this.action(s));
   }
 
+  /** A pass is held on Usher's own pages. */
+  private pass({ id, name, dates: n, price_from: price }: Schemas['OfferedPass'], event: string): Child {
+    return h('li.date', { key: id, 'data-pass': id },
+      h('span.day', {}, word('passes.kind')),
+      h('span.words', {}, h('strong', {}, name), h('span.small.dim', {}, word('programme.dates', { n }), price ? ` · ${say('price.from', { price: money(price, true) })}` : '')),
+      link(event, `/s/${id}`, word('passes.book'), `${word('passes.book')}, ${name}`));
+  }
+
   view(): Child {
     const { coming } = this;
     const more = ({ currentTarget }: Event) => {
@@ -84,8 +92,10 @@ export class Dates {
       list?.querySelector<HTMLElement>(`li:nth-child(n+${this.shown - PAGE + 1}) .button`)?.focus();
     };
     if (!coming.length) return h('p', {}, say('showtimes.none'));
-    if (this.picker) return slotsView(this.picker, (s) => this.opens(s), this.open);
+    const passes = this.passes.length > 0 && h('ul.plain', {}, ...this.passes.map((pass) => this.pass(pass, coming[0]?.event ?? '')));
+    if (this.picker) return h('div', {}, passes, slotsView(this.picker, (s) => this.opens(s), this.open));
     return h('div', {},
+      passes,
       h('ol.plain', { 'aria-label': say('showtimes') }, ...coming.slice(0, this.shown).map((s) => this.row(s))),
       coming.length > this.shown && h('button.button.quiet.small', { onclick: more }, say('more')),
       h('p.small.dim', {}, say('prices.whole'), coming.some((s) => yourTime(s.starts_at, zone(s))) && ` ${say('times.local')}`));

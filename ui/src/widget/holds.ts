@@ -22,6 +22,8 @@ let changes = 0;
 let isRefreshing = false;
 
 export const heldFor = (showtime: string): Held | undefined => holds.get(showtime);
+export const heldAt = (organization: string | undefined): Held | undefined =>
+  [...holds.values()].find(({ showtime }) => showtime.organization === organization);
 export const timeLeft = ({ hold }: Held): number => skew.until(hold.expires_at);
 export const holdRequest = (hold: string, token: string) => ({ params: { path: { hold } }, headers: holdToken(token) });
 

@@ -24,7 +24,7 @@ function addStyles(root: ShadowRoot, plain: Element): void {
 }
 
 class Tickets extends HTMLElement {
-  static observedAttributes = ['event', 'lang', 'theme'];
+  static observedAttributes = ['event', 'category', 'organization', 'lang', 'theme'];
   private readonly root = this.attachShadow({ mode: 'open' });
   private readonly frame = document.createElement('div');
   private widget: Widget | undefined;
@@ -42,7 +42,8 @@ class Tickets extends HTMLElement {
     }
     if (!this.frame.isConnected) return;
     this.dress();
-    this.widget ??= new Widget(this.getAttribute('event')?.trim() || '-', this.frame);
+    const [event = '', category, organization] = ['event', 'category', 'organization'].map((name) => this.getAttribute(name)?.trim() || undefined);
+    this.widget ??= new Widget(event, this.frame, event ? undefined : { category, organization });
   }
 
   disconnectedCallback(): void {
@@ -53,7 +54,7 @@ class Tickets extends HTMLElement {
 
   attributeChangedCallback(name: string, before: string | null, now: string | null): void {
     if (!this.widget || before === now) return;
-    if (name === 'event') this.disconnectedCallback();
+    if (name !== 'lang' && name !== 'theme') this.disconnectedCallback();
     this.connectedCallback();
     this.widget?.redraw();
   }

@@ -18,9 +18,9 @@ export function startAt(script: string): void {
   add([origin, ...stored<string[]>(key, [])]);
 }
 
-/** What the widget shows of an event. Refused with `cross-origin` on a site that its organization has not listed. */
-export async function readEvent(event: string): Promise<Schemas['Widget']> {
-  const found = await given(client.GET('/api/v1/events/{event}/widget', { params: { path: { event } } }));
+/** What the widget shows of an event, or without one of the programme. Refused with `cross-origin` on a site that its organization has not listed. */
+export async function readEvent(event: string, organization?: string): Promise<Schemas['Widget']> {
+  const found = await given(event ? client.GET('/api/v1/events/{event}/widget', { params: { path: { event } } }) : client.GET('/api/v1/widget', { params: { query: { organization } } }));
   store(key, found.nodes);
   add(found.nodes);
   return found;

@@ -1,9 +1,10 @@
 //! Small pieces that the widget's views share.
-import { client, type Schemas } from '$lib/api/client';
+import type { Schemas } from '$lib/api/client';
 import { type Problem, toldInParts } from '$lib/api/problem';
 import { say } from '$lib/i18n/words.svelte';
 import { type Child, h } from './dom';
-import { addressOf, leaveFor } from './nodes';
+import { addressOf, leaveFor, readEvent } from './nodes';
+import { word } from './words';
 
 /** A link to one of Usher's pages. A click first finds a node that is up. */
 export function link(event: string, path: string, text: string, label?: string): Child {
@@ -11,13 +12,16 @@ export function link(event: string, path: string, text: string, label?: string):
     if (click.metaKey || click.ctrlKey || click.shiftKey || click.altKey) return;
     click.preventDefault();
     const leave = () => leaveFor(path);
-    client.GET('/api/v1/events/{event}/widget', { params: { path: { event } } }).then(leave, leave);
+    readEvent(event).then(leave, leave);
   };
   return h('a.button.small', { href: addressOf(path), 'aria-label': label, onclick }, text);
 }
 
 /** Where a date without tickets leads, as a path and a text: to its waitlist, or else to its plan. */
-export const whenSoldOut = ({ id, waitlist }: Schemas['Showtime']): [string, string] => (waitlist.open ? [`/w/${id}`, say('waitlist')] : [`/s/${id}`, say('look')]);
+export const whenSoldOut = ({ id, waitlist, unnumbered }: Schemas['Showtime']): [string, string] => (waitlist.open ? [`/w/${id}`, say('waitlist')] : [`/s/${id}`, unnumbered ? word('date.details') : say('look')]);
+
+/** The ending of the texts that speak of tickets instead of seats. */
+export const seatless = (showtime: Schemas['Showtime'] | undefined) => (showtime?.timed_entry || showtime?.unnumbered ? '.slot' : '');
 
 export function note(kind: 'good' | 'warn' | 'bad', title: string, more?: string, ...actions: Child[]): Child {
   return h(`div.note.${kind}`, { role: 'alert' }, h('strong', {}, title), !!more && h('p', {}, more), h('div.row', {}, ...actions));

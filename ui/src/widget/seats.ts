@@ -6,6 +6,8 @@ import { type Area, WHEELCHAIR } from '$domain/seat-map/house';
 import { freeSpaces, shortage, spacesIn } from '$domain/seat-map/wheelchair-need';
 import { isAccompanied, partySize, partyTypes } from '$domain/seat-map/party';
 import { leftText } from '$domain/seat-map/quotas';
+import { stepText, stepTexts } from '$domain/showtimes/step-text';
+import { zone } from '$domain/showtimes/sale';
 import type { Choice } from './choice';
 import { type Child, exact, h } from './dom';
 import { List } from './list';
@@ -72,7 +74,8 @@ export class Seats {
       const description = choice.inLanguage(own) || (companion ? word('pick.companion') : '');
       const [count, label, price] = [party[name] ?? 0, choice.inLanguage(name) || word('party.tickets'), money(from, true)];
       return h('div.kind', {},
-        h('span.words', {}, h('strong', {}, label), h('span.small.dim', {}, exact(from.amount < to.amount ? `${price}–${money(to, true)}` : price), description && ` · ${description}`), left !== undefined && h('span.small', {}, leftText(left))),
+        h('span.words', {}, h('strong', {}, label), h('span.small.dim', {}, exact(from.amount < to.amount ? `${price}–${money(to, true)}` : price), description && ` · ${description}`), left !== undefined && h('span.small', {}, leftText(left)),
+            ...stepTexts(shown, name, zone(choice.showtime), (text) => choice.inLanguage(text)).map((text) => h('span.small', {}, text))),
         stepper(label, count, size > 1 && fits(name, count - 1) ? 0 : count, fits(name, count + 1) ? Math.min(count + choice.most - size, left ?? Infinity) : count, (n) => choice.setParty(name, n)));
     })),
     (this.hasWheelchairs || choice.needsSpace) && h('label.check', {}, h('input', { type: 'checkbox', checked: choice.needsSpace, onchange }), word('pick.wheelchair')));
@@ -107,7 +110,7 @@ export class Seats {
       ...types.map((type) => {
         const quantity = here.find((line) => line.type.id === type.id)?.quantity ?? 0;
         return h('div.kind', {},
-          h('span.words', {}, h('span', {}, choice.inLanguage(type.name)), h('strong.num', {}, exact(money(type.total))), h('span.small.dim', {}, [leftText(type.left), choice.inLanguage(type.description)].filter(Boolean).join(' · '))),
+          h('span.words', {}, h('span', {}, choice.inLanguage(type.name)), h('strong.num', {}, exact(money(type.total))), h('span.small.dim', {}, [stepText(type, zone(choice.showtime)), leftText(type.left), choice.inLanguage(type.description)].filter(Boolean).join(' · '))),
           stepper(`${area.name}, ${choice.inLanguage(type.name)}`, quantity, 0, quantity + Math.min(room, choice.roomFor(type)), (to) => choice.setArea(area.index, type, to)));
       }));
   }

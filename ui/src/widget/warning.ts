@@ -4,6 +4,7 @@ import { type Problem, problemOf, told } from '$lib/api/problem';
 import { gainsTime, holdTimeMs, READ_AHEAD_MS, warningMs } from '$domain/basket/hold-deadlines';
 import { type Child, h } from './dom';
 import { ended, extendHold, type Held, refreshHolds, timeLeft } from './holds';
+import { seatless } from './parts';
 import { t } from 'texts:widget';
 
 /** All widgets on a page share the holds, so only one of them reads and warns for each deadline. */
@@ -73,7 +74,7 @@ export class Warning {
   view(): Child {
     const first = earliest(this.holds());
     const canExtend = !!first?.hold.extensions_left;
-    const more = t(first?.showtime.timed_entry ? 'basket.soon.slot' : 'basket.soon');
+    const more = t(`basket.soon${seatless(first?.showtime)}`);
     return h(
       'dialog.sheet',
       { 'aria-labelledby': 'warning', 'aria-describedby': 'warning-more' },

@@ -1,4 +1,4 @@
-//! The widget for one event: loads it, and shows its dates or the seats of one of them.
+//! The widget: loads an event, and shows its dates or the seats of one of them. Without an event, it starts at the programme.
 import { answering, type Schemas } from '$lib/api/client';
 import { cluster } from '$lib/api/clock';
 import { type Problem, problemOf } from '$lib/api/problem';
@@ -13,10 +13,12 @@ import { Basket } from './basket';
 import { Choice } from './choice';
 import { Dates } from './dates';
 import { type Child, exact, h, icon, patch } from './dom';
-import { basketFor, listeners, refreshHolds } from './holds';
+import { basketFor, heldAt, listeners, refreshHolds } from './holds';
 import { isHolding, keepOpenDate, keepOpenDay, openDate, openDay } from './kept';
 import { readEvent } from './nodes';
 import { link, note, problemNote } from './parts';
+import type { Programme } from './programme';
+import { loadScript, tools } from './lazy-scripts';
 import { Seats } from './seats';
 import { Warning } from './warning';
 import { word } from './words';
@@ -29,13 +31,16 @@ export class Widget {
   private readonly basket: Basket;
   private readonly warning: Warning;
   private seats: Seats | undefined;
+  private programme: Programme | undefined;
   private problem: Problem | undefined;
   /** Counts what was asked to be shown: only the latest is. */
   private step = 0;
   private readonly stopped = new AbortController();
   private readonly ticking = setInterval(() => this.tick(), 1_000);
 
-  constructor(private readonly id: string, private readonly frame: HTMLElement) {
+  /** With `listing`, `id` is the event that is open, and empty for the programme. */
+  constructor(private id: string, private readonly frame: HTMLElement, private readonly listing?: { category: string | undefined; organization: string | undefined }) {
+    if (listing) this.id = openDate(JSON.stringify(listing)) ?? '';
     const { signal } = this.stopped;
     const holds = () => {
       const showtime = this.seats?.choice.showtime ?? this.anyDate;
@@ -72,11 +77,30 @@ export class Widget {
     this.render();
   }
 
+  private open(event: string): void {
+    this.seats?.stop();
+    this.id = event;
+    this.seats = this.dates = this.anyDate = this.problem = this.programme = undefined;
+    keepOpenDate(JSON.stringify(this.listing), event);
+    // An event that is chosen anew starts at its dates.
+    if (event) keepOpenDate(event, '');
+    this.render();
+    void this.load(true);
+  }
+
   /** Reads the event, and opens the date that was open, the one with a hold, or the only one. */
   private async load(focus = false): Promise<void> {
     const step = ++this.step;
     try {
-      const event = await readEvent(this.id);
+      const event = await readEvent(this.id, this.listing?.organization);
+      for (const [name, value] of accentTokens(event.accent)) this.frame.style.setProperty(name, value || 'initial');
+      if (!this.id) {
+        const wanted = { organization: event.organization, category: this.listing?.category };
+        const programme = await (await loadScript('programme')).readProgramme(tools, wanted, (id) => this.open(id), this.render);
+        if (step !== this.step) return;
+        [this.event, this.programme] = [event, programme];
+        return await this.show('', focus);
+      }
       // Going back from a time slot leads to its day, and a reload to the day that was chosen.
       const wanted = this.seats ? dayOf(this.seats.choice.showtime) : openDay(this.id);
       const { dates: all, slots: week } = await readDates({ ...event, id: this.id }, wanted);
@@ -84,14 +108,13 @@ export class Widget {
         keepOpenDay(this.id, picked.day);
         this.render();
       });
-      const dates = new Dates(all, (showtime) => void this.show(showtime, true), this.render, picker);
+      const dates = new Dates(all, (showtime) => void this.show(showtime, true), this.render, picker, event.passes);
       if (step !== this.step) return;
       [this.event, this.dates] = [event, dates];
-      for (const [name, value] of accentTokens(event.accent)) this.frame.style.setProperty(name, value || 'initial');
       const { coming } = dates;
       [this.anyDate] = coming;
       const was = openDate(this.id);
-      const first = coming.find((s) => dates.opens(s) && ((coming.length === 1 && !week) || (was === undefined ? isHolding(s.id) : s.id === was)));
+      const first = coming.find((s) => dates.opens(s) && ((coming.length === 1 && !week && !event.passes?.length) || (was === undefined ? isHolding(s.id) : s.id === was)));
       await this.show(first?.id ?? (week && was && isHolding(was) ? was : ''), focus);
     } catch (error) {
       // The event was withdrawn, or the site taken off the list: nothing that is shown works any more.
@@ -133,33 +156,35 @@ export class Widget {
   }
 
   private trouble(problem: Problem): Child {
-    const shop = link(this.id, `/e/${encodeURIComponent(this.id)}`, word('shop'));
+    const shop = link(this.id, this.id ? `/e/${encodeURIComponent(this.id)}` : '/', word('shop'));
     if (problem.code === 'cross-origin') return note('warn', word('site.unlisted'), word('site.unlisted.more', { origin: location.origin }), shop);
     return problemNote(problem, h('button.button.small', { onclick: () => this.load(true) }, say('retry')));
   }
 
   private readonly render = (): void => {
     if (this.stopped.signal.aborted) return;
-    const { event, dates, seats, problem } = this;
+    const { event, dates, seats, problem, programme } = this;
+    if (programme) this.anyDate = heldAt(event?.organization)?.showtime ?? this.anyDate;
     const open = seats?.choice.showtime;
     const back = () => {
       keepOpenDate(this.id, '');
       void this.load(true);
     };
     const showtime = open ?? this.anyDate;
-    const hasOthers = !!dates && (dates.coming.length > 1 || !!open?.timed_entry);
+    const hasOthers = !!dates && (dates.coming.length > 1 || !!open?.timed_entry || !!event?.passes?.length);
     const unpayable = (open ? [open] : (dates?.coming ?? [])).find((s) => statusAt(s.sale, cluster.now()) === 'box_office')?.sale;
     const phone = event?.seller?.phone;
     this.frame.lang = language();
     patch(this.frame, [
-      event && dates && h('div.head', {},
+      !!this.listing && !!this.id && h('button.button.quiet.small.up', { onclick: () => this.open('') }, word('programme.back')),
+      event && (dates ?? programme) && h('div.head', {},
         open && hasOthers && h('button.round', { 'aria-label': say('back.event'), onclick: back }, icon('M19 12H5m6-7-7 7 7 7')),
         h('div', {},
-          h('h2', { tabindex: -1 }, event.title),
-          open && h('p.small.dim', {}, exact([`${day(open.starts_at, zone(open))}, ${time(open.starts_at, zone(open))}${lastDay(open)}`, dates.venueOf(open)].filter(Boolean).join(' · '))))),
-      problem ? this.trouble(problem) : !dates && h('p.dim', { role: 'status' }, word('loading')),
+          h('h2', { tabindex: -1 }, programme ? say('browse.title') : event.title),
+          open && h('p.small.dim', {}, exact([`${day(open.starts_at, zone(open))}, ${time(open.starts_at, zone(open))}${lastDay(open)}`, dates?.venueOf(open)].filter(Boolean).join(' · '))))),
+      problem ? this.trouble(problem) : !dates && !programme && h('p.dim', { role: 'status' }, word('loading')),
       unpayable && h('p.note.warn', { role: 'status' }, unpayable.transfer_days ? word('unpayable.near', { n: unpayable.transfer_days }) : word('unpayable.none'), phone && ' ', phone && exact(phone)),
-      h(seats ? 'div.choice' : 'div', {}, seats ? seats.view() : dates?.view(), ...(showtime ? this.basket.view(showtime, seats?.choice, hasOthers ? back : undefined) : [])),
+      h(seats ? 'div.choice' : 'div', {}, seats ? seats.view() : (dates ?? programme)?.view(), ...(showtime ? this.basket.view(showtime, seats?.choice, hasOthers ? back : undefined) : [])),
       !!event?.seller && dates && h('p.small.dim', {}, `${word('seller', { name: event.seller.name })} · `,
         h('a', { href: `${answering()}/legal?of=${event.organization}`, target: '_blank' }, word('seller.legal'))),
       this.warning.view(),
