@@ -37,9 +37,9 @@ export const frontOfHouse = (demo) => ({
       await page.getByRole('combobox', { name: 'Row', exact: true }).selectOption({ label: 'House, row 2' });
       await button(page, 'Select or clear this row').click();
       await page.getByLabel('Reason').fill('House seats');
-      await button(page, /^Block \d+ seats/).click();
+      await button(page, /^Block \d+ places/).click();
       await dialog.getByLabel('Put back on sale').fill('2');
-      await button(dialog, /^Block \d+ seats/).click();
+      await button(dialog, /^Block \d+ places/).click();
       await page.getByText('Back on sale').waitFor();
       await button(page, 'Release time').click();
       await dialog.getByLabel('Put back on sale').fill('1.5');

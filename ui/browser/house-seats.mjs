@@ -22,20 +22,20 @@ export const houseSeats = (demo) => ({
     await page.getByRole('combobox', { name: 'Row', exact: true }).selectOption({ label: 'House, row 2' });
     await button(page, 'Select or clear this row').press('Enter');
     await page.getByLabel('Reason').fill('House seats');
-    await button(page, 'Block 200 seats').click();
+    await button(page, 'Block 200 places').click();
     await dialog.getByLabel('All upcoming performances').check();
     await dialog.getByText(/Skipped, because sold or held: .*151/).waitFor();
     await look(page, 'block-run');
-    await button(dialog, 'Block 399 seats').click();
-    await page.getByText('399 seats are now off sale.').waitFor();
+    await button(dialog, 'Block 399 places').click();
+    await page.getByText('399 places are now off sale.').waitFor();
 
     await button(page, 'Release').click();
     await button(dialog, 'Include other performances').click();
     await dialog.getByLabel('Choose performances').check();
     await dialog.getByLabel('1 Jan').check();
     await dialog.getByLabel('2 Jan').uncheck();
-    await button(dialog, 'Release 199 seats').click();
-    await page.getByText('The seats are back on sale.').waitFor();
+    await button(dialog, 'Release 199 places').click();
+    await page.getByText('The places are back on sale.').waitFor();
     assert.deepEqual((await call('GET', `/showtimes/${showtime}/blocks`)).items, []);
 
     await page.goto(`${demo.url}/admin/audience`);
@@ -58,7 +58,7 @@ export const houseSeats = (demo) => ({
     await call('POST', '/blocks', { showtimes: [showtime], places: ['r0s0', 'r0s1'], reason: 'Director' });
     const page = await clerk(demo, `/admin/desk/${showtime}`, owner);
     await shows(page.locator('[data-quota]'), '12 left');
-    await page.getByText('House seats and other blocked seats').click();
+    await page.getByText('Blocked places').click();
     await button(page, 'House 1-1').click();
     await button(page, 'Add to this sale').click();
     await page.getByLabel('Stalls, Adult').fill('2');

@@ -44,6 +44,7 @@ function allAddresses({
     sale: showtime,
     interval: showtime,
     'front-of-house': showtime,
+    attendees: showtime,
     waitlist: soldOut,
     audience: showtime,
     queue: later,

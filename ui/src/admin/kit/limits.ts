@@ -8,6 +8,7 @@ export const EXTRA_QUANTITY_MAX = 500;
 export const EXTRA_STOCK_MAX = 1_000_000;
 export const EXTRA_VARIANTS_MAX = 50;
 export const GROUP_PLACES_MAX = 500;
+export const GUESTS_AT_ONCE_MAX = 500;
 export const IMAGES_PER_EVENT_MAX = 20;
 export const IMPORTED_SHOWTIMES_MAX = 1_000;
 export const IMPORTED_TICKETS_MAX = 20_000;

@@ -3,8 +3,8 @@
   import Mark from '$admin/shared/example/Mark.svelte';
   import { tell } from 'texts:admin-frame';
 
-  let { event, at }: { event: string; at: 'event' | 'dates' | 'prices' } = $props();
-  const TABS = ['event', 'dates', 'prices'] as const;
+  let { event, at }: { event: string; at: (typeof TABS)[number] } = $props();
+  const TABS = ['event', 'dates', 'prices', 'attendees'] as const;
 </script>
 
 <nav class="tabs" aria-label={tell('tabs')}>

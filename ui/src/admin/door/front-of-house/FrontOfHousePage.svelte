@@ -47,6 +47,7 @@
 {#if page}
   {@const { shown, sheet, extras } = page}
   {@const { event, showtime, zone } = shown}
+  {@const find = t(showtime.unnumbered ? 'foh.find.standing' : 'foh.find')}
   {#snippet warning()}
     {#if showtime.state === 'cancelled' || showtime.state === 'postponed'}
       <p class="note bad"><strong>{t(`state.${showtime.state}`)}</strong></p>
@@ -64,6 +65,7 @@
       {#if showtime.doors_at}· <Filled text={t('foh.doors')} time={time(showtime.doors_at, zone)} />{/if}
     {/snippet}
     {#if may('orders')}<a class="button" href="/admin/house/{id}">{t('today.house')}</a>{/if}
+    {#if may('sell')}<a class="button" href="/admin/attendees/{id}">{t('attendees')}</a>{/if}
     {#if may('door')}<a class="button" href="/admin/door/{id}">{t('today.door')}</a>{/if}
     <button class="button main" type="button" onclick={() => printSheet(t('front_of_house'), shown, paper)}>
       {t('foh.print')}
@@ -73,14 +75,7 @@
     {#if problem}<Refusal {problem} retry={load} />{/if}
     {@render warning()}
     <div class="row find no-print">
-      <input
-        class="input"
-        type="search"
-        autocomplete="off"
-        aria-label={t('foh.find')}
-        placeholder={t('foh.find')}
-        bind:value={search}
-      />
+      <input class="input" type="search" autocomplete="off" aria-label={find} placeholder={find} bind:value={search} />
       {#if may('door') && (extras.items.length || isScanning)}
         <button class="button" type="button" aria-expanded={isScanning} onclick={() => (isScanning = !isScanning)}>
           {t('foh.scan')}

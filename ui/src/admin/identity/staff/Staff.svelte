@@ -7,7 +7,8 @@
   import { dateOnly } from '$admin/kit/time/days';
   import Head from '$admin/shared/navigation/Head.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { houses, organization, who } from '$admin/shared/session/session.svelte';
+  import { bySurname } from '$admin/kit/surnames';
+  import { houseLanguage, houses, organization, who } from '$admin/shared/session/session.svelte';
   import Invite from './Invite.svelte';
   import Roles from './Roles.svelte';
   import { tell } from 'texts:admin';
@@ -42,7 +43,7 @@
       every((query) => given(client.GET('/api/v1/organizations/{organization}/members', { params: { path, query } }))),
       every((query) => given(client.GET('/api/v1/organizations/{organization}/invitations', { params: { path, query } }))),
     ]);
-    [members, invitations] = [people.sort((a, b) => a.name.localeCompare(b.name)), open];
+    [members, invitations] = [bySurname(people, houseLanguage()), open];
   });
   void load();
 

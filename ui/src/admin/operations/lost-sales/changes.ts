@@ -13,7 +13,7 @@ export async function decide({ id }: Change, decision: 'done' | 'reopen' | 'repe
 
 /** The first that fits the action counts. They are lists and settings, because the object itself may be lost. */
 const PAGES: [action: RegExp, address: string][] = [
-  [/^tickets_scanned/, 'door'],
+  [/^(tickets_scanned|admission_undone)/, 'door'],
   [/^(extras_collected|pickup)/, 'front-of-house'],
   [/^(venue|plan)_/, 'venues'],
   [/^vouchers?_/, 'vouchers'],
@@ -59,7 +59,7 @@ const PAGES: [action: RegExp, address: string][] = [
   [/^lost_sale/, 'lost-sales'],
   [/^task/, ''],
   [/^(order|tickets?|transfer|refund)_/, 'orders'],
-  [/^(event|showtimes?|places|image|choice|waitlist|seats|alert|queue|message|party|promoter)_/, 'programme'],
+  [/^(event|showtimes?|places|image|choice|waitlist|seats|alert|queue|message|party|promoter|guests)_/, 'programme'],
 ];
 
 export const listOf = (action: string): string | undefined => PAGES.find(([pattern]) => pattern.test(action))?.[1];
@@ -72,7 +72,7 @@ export function pageOf({ action, object, order, performance, package: subscripti
   // A rollover starts from the season before, which the server does not name.
   if (action === 'rolled_over') return list;
   if (subscription && action === 'package_waitlist_joined') return `subscription/${subscription}?view=waitlist`;
-  if (performance && /^(places_|tickets_moved|party_rung|hold_)/.test(action)) return `house/${object}`;
+  if (performance && /^(places_|guests_|tickets_moved|party_rung|hold_)/.test(action)) return `house/${object}`;
   if (performance && /^(waitlist|queue)_changed/.test(action)) return `${action.replace('_changed', '')}/${object}`;
   if (order) return `order/${order}`;
   if (subscription) return `subscription/${subscription}`;

@@ -4,11 +4,12 @@
   import { every } from '$lib/api/every';
   import { type Problem, problemOf } from '$lib/api/problem';
   import { money } from '$lib/i18n/format';
-  import { language } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { has } from '$admin/kit/fold';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { repeat } from '$admin/kit/repeat.svelte';
+  import { bySurname } from '$admin/kit/surnames';
+  import { houseLanguage } from '$admin/shared/session/session.svelte';
   import { placesIn, ticketsIn } from '$admin/shared/desk/places';
   import { word } from 'texts:admin-desk';
 
@@ -28,7 +29,7 @@
       const read = await every((query) => given(client.GET('/api/v1/reservations', { params: { query: { ...query, showtime } } })));
       const first = all ? undefined : read.find(({ hold }) => hold.id === wanted);
       isGone = !all && !!wanted && !first;
-      [all, problem] = [read.sort((a, b) => a.name.localeCompare(b.name, language())), undefined];
+      [all, problem] = [bySurname(read, houseLanguage()), undefined];
       if (first) oncollect(first);
     } catch (error) {
       problem = problemOf(error);

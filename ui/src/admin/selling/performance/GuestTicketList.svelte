@@ -2,10 +2,12 @@
 <script lang="ts">
   import { client, given } from '$lib/api/client';
   import { every } from '$lib/api/every';
-  import { language } from '$lib/i18n/words.svelte';
   import type { Shown } from '$admin/shared/showtimes/programme';
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
+  import AddGuestsButton from '$admin/door/attendees/AddGuestsButton.svelte';
+  import { bySurname } from '$admin/kit/surnames';
+  import { houseLanguage, may } from '$admin/shared/session/session.svelte';
   import { t } from 'texts:admin-house';
 
   let { shown }: { shown: Shown } = $props();
@@ -14,12 +16,13 @@
     const all = await every((query) =>
       given(client.GET('/api/v1/showtimes/{showtime}/guest-list', { params: { path, query } })),
     );
-    return all.sort((a, b) => a.name.localeCompare(b.name, language()));
+    return bySurname(all, houseLanguage());
   });
   const guests = $derived(list.value);
 </script>
 
 <h2 class="rule">{t('guests')}</h2>
+{#if may('sell')}<p class="row"><AddGuestsButton {shown} onadded={list.reload} /></p>{/if}
 {#if list.problem}<Refusal problem={list.problem} retry={list.reload} />{/if}
 {#if guests?.length}
   <ul class="plain">

@@ -153,6 +153,7 @@
     {#if may('manage')}<a class="button" href="/admin/queue/{id}">{tell('queue')}</a>{/if}
     {#if one.showtime.venue && may('manage')}<a class="button" href="/admin/venue/{one.showtime.venue}">{tell('house.notes')}</a>{/if}
     {#if may('manage')}<a class="button" href="/admin/audience/{id}">{tell('audience.see')}</a>{/if}
+    {#if may('sell')}<a class="button" href="/admin/attendees/{id}">{tell('attendees')}</a>{/if}
     {#if may('door')}<a class="button" href="/admin/door/{id}">{tell('today.door')}</a>{/if}
     {#if !isOff}<a class="button" href="/admin/front-of-house/{id}">{tell('front_of_house')}</a>{/if}
     {#if may('sell') && !isOff}<a class="button main" href="/admin/sale/{id}">{tell('today.sell')}</a>{/if}

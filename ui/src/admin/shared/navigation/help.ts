@@ -9,6 +9,7 @@ export const HELP: Record<string, string> = {
   sale: 'guide/desk',
   door: 'guide/tickets-and-doors',
   'front-of-house': 'guide/front-of-house',
+  attendees: 'guide/attendees',
   programme: 'guide/setting-up-a-season',
   event: 'guide/setting-up-a-season',
   dates: 'guide/changing-performances',

@@ -31,6 +31,7 @@ const PLACES = {
   sale: { under: ['desk'], for: ['sell'] },
   door: { under: ['door'], for: ['door'] },
   'front-of-house': { under: ['today', 'door', 'orders'], for: ['door', 'orders'] },
+  attendees: { under: ['programme', 'today'], for: ['sell'] },
   programme: { under: ['programme'], for: ['manage'] },
   event: { under: ['programme'], for: ['manage'] },
   dates: { under: ['programme'], for: ['manage'] },

@@ -3,6 +3,7 @@
 import { client, given, type Schemas } from '$lib/api/client';
 import { problemOf } from '$lib/api/problem';
 import { store, stored } from '$lib/api/storage';
+import { language } from '$lib/i18n/words.svelte';
 import { setHouseZone } from '$admin/kit/time/days';
 import { followSignOut, forgetStaff, WHO } from '$domain/offline/forget-staff';
 import type { Viewer } from '$admin/shared/navigation/places';
@@ -37,6 +38,8 @@ export const role = (): House['role'] | undefined => session.house?.role;
 export const may = (right: Right): boolean => hasRight(role(), right);
 /** Whether the organisation takes payments on site at another cash register, and so has no cash or tills here. */
 export const usesOtherRegister = (): boolean => !!session.house?.other_register;
+/** The language in whose alphabet the house sorts people. */
+export const houseLanguage = (): string => session.house?.language ?? language();
 /** Whether one runs the cluster. */
 export const operates = (): boolean => !!session.account?.operator;
 export const viewer = (): Viewer => ({ role: role(), isOperator: operates(), hasTills: !usesOtherRegister() });

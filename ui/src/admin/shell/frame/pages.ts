@@ -12,6 +12,7 @@ const pages: Record<Address, () => Promise<PageModule>> = {
   sale: () => import('$admin/selling/desk/Desk.svelte'),
   door: () => import('$admin/door/scanning/Door.svelte'),
   'front-of-house': () => import('$admin/door/front-of-house/FrontOfHousePage.svelte'),
+  attendees: () => import('$admin/door/attendees/AttendeeListPage.svelte'),
   programme: () => import('$admin/catalogue/programme/Programme.svelte'),
   event: () => import('$admin/catalogue/events/Event.svelte'),
   dates: () => import('$admin/catalogue/showtimes/Dates.svelte'),

@@ -7,12 +7,19 @@
   import { may } from '$admin/shared/session/session.svelte';
   import { priceName, type SeasonTicket } from '$admin/shared/subscriptions/subscription';
   import SeasonTicketStateBadge from './SeasonTicketStateBadge.svelte';
+  import { bySurname } from '$admin/kit/surnames';
+  import { houseLanguage } from '$admin/shared/session/session.svelte';
   import { t } from 'texts:admin-subscriptions';
 
   let { tickets }: { tickets: SeasonTicket[] } = $props();
   const PAGE = 50;
   let search = $state('');
-  const sorted = $derived(tickets.toSorted((a, b) => a.name.localeCompare(b.name) || byNumber(a.label, b.label)));
+  const sorted = $derived(
+    bySurname(
+      tickets.toSorted((a, b) => byNumber(a.label, b.label)),
+      houseLanguage(),
+    ),
+  );
   const found = $derived(sorted.filter((one) => has(`${one.name} ${one.label} ${one.booking_reference}`, search)));
 </script>
 
