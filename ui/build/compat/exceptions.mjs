@@ -20,7 +20,7 @@ const GUARDED = {
   'public/theme.js': /CSSStyleSheet|replaceSync|adoptedStyleSheets/,
   'src/shop/account/passkeys.ts': /^PublicKeyCredential\./,
   'src/admin/catalogue/plan-editor/Sheet.svelte': /getCoalescedEvents/,
-  'src/admin/door/scanning/signal.ts': /vibrate/,
+  'src/admin/door/scanning/signal.ts': /vibrate|audioSession/,
   'src/admin/shared/plans/venue.ts': /getTimeZones/,
   'src/main.ts': /adoptedStyleSheets/,
   'src/shop/messages/browser.ts': /^Notification\.|applicationServerKey|getSubscription/,

@@ -18,11 +18,11 @@ const OVER_MS = 2 * 86_400_000;
 /** Where it is noted who went through a door since its list was read. */
 export const passedAt = (showtime: string): string => `usher.passed.${showtime}`;
 
-/** `at`: in ms, by this device's clock. */
-export type KeptDoor = { shown: Shown; tickets: Schemas['DoorTicket'][]; keys: Schemas['TicketKey'][]; slots?: Slot[]; at: number };
+/** `at`: in ms, by this device's clock. `clusterAt` is the same moment by the cluster's. */
+export type KeptDoor = { shown: Shown; tickets: Schemas['DoorTicket'][]; keys: Schemas['TicketKey'][]; slots?: Slot[]; at: number; clusterAt?: number };
 
 export const namesEnd = ({ shown, slots = [] }: KeptDoor): number => namesUntil([shown.showtime, ...slots]);
-export const withoutNames = (door: KeptDoor): KeptDoor => ({ ...door, tickets: door.tickets.map((one) => ({ ...one, name: null, memberships: undefined })) });
+export const withoutNames = (door: KeptDoor): KeptDoor => ({ ...door, tickets: door.tickets.map((one) => ({ ...one, name: null, buyer: null, memberships: undefined })) });
 
 async function doors(cache: Cache): Promise<[Request, KeptDoor][]> {
   const all = (await cache.keys()).filter((request) => new URL(request.url).pathname.startsWith(NAME));

@@ -8,6 +8,8 @@
   let { old = false, oncode, onend }: { old?: boolean; oncode: (text: string) => void; onend: () => void } = $props();
   /** Between two looks; a phone reads one in less. */
   const LOOK_EVERY_MS = 120;
+  /** Safari mutes the camera while the screen is locked, and does not always unmute it afterwards. */
+  const MUTED_LOOKS_MAX = 15;
 
   let video: HTMLVideoElement | undefined = $state();
   let trouble: 'denied' | 'none' | undefined = $state();
@@ -18,6 +20,7 @@
     let over = false;
     /** Shows what the camera sees; says whether it sees anything. */
     const open = async (): Promise<boolean> => {
+      stream?.getTracks().forEach((track) => track.stop());
       try {
         stream = await navigator.mediaDevices.getUserMedia({ video: { facingMode: 'environment', width: { ideal: 1280 } } });
       } catch (error) {
@@ -36,8 +39,14 @@
     (async () => {
       if (!(await open())) return;
       const read = await reader(old);
+      let mutedLooks = 0;
       const look = async () => {
-        if (!document.hidden && stream?.getTracks().every((track) => track.readyState === 'ended') && !(await open())) return;
+        const tracks = document.hidden ? undefined : stream?.getTracks();
+        mutedLooks = tracks?.some((track) => track.muted) ? mutedLooks + 1 : 0;
+        if (mutedLooks > MUTED_LOOKS_MAX || tracks?.every((track) => track.readyState === 'ended')) {
+          mutedLooks = 0;
+          if (!(await open())) return;
+        } else if (tracks && video?.paused) video.play().catch(() => undefined);
         const text = video && !document.hidden ? await read(video).catch(() => undefined) : undefined;
         if (over) return;
         if (text) oncode(text);

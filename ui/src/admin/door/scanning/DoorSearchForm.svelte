@@ -3,6 +3,8 @@
   import type { Schemas } from '$lib/api/client';
   import { time } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
+  import { bySurname } from '$admin/kit/surnames';
+  import { houseLanguage } from '$admin/shared/session/session.svelte';
   import type { OfflineDoor } from './offline-door.svelte';
   import { american, readings } from './scanned';
   import { t } from 'texts:admin';
@@ -14,16 +16,24 @@
     door: OfflineDoor;
     zone: string;
     way: Schemas['Way'];
+    hasSeats: boolean;
+    onundo: (ticket: Schemas['DoorTicket']) => void;
     onpass: (ticket: Schemas['DoorTicket']) => void;
     oncode: (text: string, keys: string) => void;
   };
-  let { door, zone, way, onpass, oncode }: Props = $props();
+  let { door, zone, way, hasSeats, onpass, onundo, oncode }: Props = $props();
   const PAGE = 10;
   let query = $state('');
   let keys = '';
   let most = $state(PAGE);
-  const search = $derived(searchIn(door.tickets));
+  const search = $derived(searchIn(bySurname(door.tickets, houseLanguage())));
   const found = $derived(query.trim() ? search(query) : undefined);
+
+  /** A long list takes a moment to sort, which is better spent before the first key. */
+  function prepare(): void {
+    door.renew();
+    setTimeout(() => search(''));
+  }
 
   /** A hand scanner types wherever the focus was left, also behind a name. */
   function onsubmit(event: Event): void {
@@ -38,13 +48,13 @@
 
 <form role="search" {onsubmit}>
   <label class="field">
-    <span>{t('door.find')}</span>
+    <span>{t(hasSeats ? 'door.find' : 'door.find.standing')}</span>
     <input
       type="search"
       autocomplete="off"
       spellcheck="false"
       bind:value={query}
-      onfocus={() => door.renew()}
+      onfocus={prepare}
       onkeydown={(event) => (keys += american(event))}
       oninput={() => (most = PAGE)}
     />
@@ -60,15 +70,27 @@
       {@const { startsAt, inside } = door.about(one.ticket)}
       <li data-found>
         <span id="found-{one.ticket}">
-          <strong><Exact text={[one.name, one.ticket_type_name].filter(Boolean).join(' · ')} /></strong><br />
+          <strong>
+            <Exact text={[one.name, one.package_name, one.ticket_type_name].filter(Boolean).join(' · ')} />
+          </strong><br />
+          {#if one.buyer}<span class="small">{t('door.buyer', { name: one.buyer })}</span><br />{/if}
           {#if startsAt}<Exact text="{time(startsAt, zone)} · " />{/if}<SeatLabel label={one.label} />
           {#if accessName(one.attributes)}<strong class="tag">{accessName(one.attributes)}</strong>{/if}
           {#each one.memberships ?? [] as name, nth (nth)}<span class="tag" data-member>{name}</span>{/each}
           <span class="small dim"><SeatLabel label={one.number} /></span>
         </span>
-        {#if inside === (way === 'in')}<span class="tag" class:ok={inside}>
-            {t(inside ? 'door.who.inside' : 'verdict.not_inside')}
+        {#if inside && way === 'in'}<span class="inside">
+            <span class="tag ok">{t('door.who.inside')}</span>
+            <button
+              class="button quiet"
+              type="button"
+              aria-describedby="found-{one.ticket}"
+              onclick={() => onundo(one)}
+            >
+              {t('door.undo.short')}
+            </button>
           </span>
+        {:else if !inside && way === 'out'}<span class="tag">{t('verdict.not_inside')}</span>
         {:else}<button class="button" type="button" aria-describedby="found-{one.ticket}" onclick={() => onpass(one)}>
             {t(`door.let.${way}`)}
           </button>{/if}
@@ -86,6 +108,10 @@
   }
   p {
     margin-block: var(--s1) 0;
+  }
+  .inside {
+    display: grid;
+    justify-items: center;
   }
   li {
     display: grid;

@@ -88,6 +88,18 @@ test('what is wrong is told', async () => {
   expect(await word(other)).toBe('not_listed');
   expect((await door().judge('WIFI:S:foyer', 'in')).word).toBe('no.code');
 });
+test('a genuine code that is newer than the list admits once, if staff say so', async () => {
+  const [list, text] = [new DoorList(SHOWTIME), await code()];
+  const readAt = (ms: number) => list.learn([], [{ kid: '3', x, crv: 'Ed25519', kty: 'OKP', use: 'sig' }], '', [], ms);
+  const word = async (isVouchedFor: boolean, of = text) => (await list.judge(of, 'in', undefined, isVouchedFor)).word;
+  readAt(0);
+  expect([await word(false), await word(true), await word(true)]).toEqual(['newer', 'admitted', 'already_inside']);
+  list.passed(TICKET, 'undone');
+  expect([await word(false), await word(false, await code({ version: 2 }))]).toEqual(['newer', 'newer']);
+  expect([await word(true, await code({ spoil: true })), await word(true, await code({ showtime: 6 }))]).toEqual(['forged', 'wrong_showtime']);
+  readAt(1);
+  expect(await word(true)).toBe('not_listed');
+});
 test('a code from another ticket system finds its ticket, once', async () => {
   const organization = `org_${'0'.repeat(25)}1`;
   expect(await oldCodeHash(organization, ' AB 12\n')).toBe('09f74c6cbb882b29d9fd8471721a00a1');

@@ -12,12 +12,15 @@ const BASE32 = '0123456789abcdefghjkmnpqrstvwxyz';
 const CLAIM = 37;
 const SIGNATURE = 64;
 const [TICKET_VERSION, CARD_VERSION] = [1, 2];
+/** A card gets its id when it is put in the basket, which may be so long before it is paid for. */
+const BASKET_MS = 3_600_000;
 
 type Subject = { ticket: string; showtime: string } | { seasonTicket: string };
 export type Claim = Subject & { key: number; generation: number; signed: Uint8Array<ArrayBuffer>; signature: Uint8Array<ArrayBuffer> };
+export type Passage = Schemas['Way'] | 'undone';
 /** What the list says of a code; `label`: the seat. */
 export type Found = { word: Word; ticket?: string; label?: string };
-export type Word = 'admitted' | 'left' | 'already_inside' | 'not_inside' | 'wrong_showtime' | 'replaced' | 'forged' | 'not_listed' | 'no.code' | 'too_early' | 'too_late' | 'card.old' | 'card.no_ticket';
+export type Word = 'admitted' | 'left' | 'already_inside' | 'not_inside' | 'wrong_showtime' | 'replaced' | 'forged' | 'not_listed' | 'newer' | 'no.code' | 'too_early' | 'too_late' | 'card.old' | 'card.no_ticket';
 
 /** RFC 9285; nothing if it is not that. */
 export function base45(text: string): Uint8Array<ArrayBuffer> | undefined {
@@ -44,6 +47,9 @@ function id(prefix: string, bytes: Uint8Array): string {
   return `${prefix}_${digits}`;
 }
 
+/** When a record was made, in ms by the cluster's clock: the first ten digits of its id. */
+const madeAt = (id: string): number => [...id.slice(4, 14)].reduce((ms, digit) => ms * 32 + BASE32.indexOf(digit), 0);
+
 /** What a code claims; whether it is signed by the house is another matter. */
 export function claimOf(code: string): Claim | undefined {
   const bytes = code.startsWith(PREFIX) ? base45(code.slice(PREFIX.length)) : undefined;
@@ -67,11 +73,17 @@ export class DoorList {
   /** Tickets by the season ticket whose card stands for them. */
   private cards = new Map<string, string>();
   private organization = '';
+  /** When the list was read, by the cluster's clock. */
+  private readAt = Infinity;
+  /** Whether they are inside, for those who have passed this door and are not on the list. */
+  private unlisted = new Map<string, boolean>();
 
   constructor(private readonly showtime: string) {}
 
   /** Takes a newer list in the place of the old one. */
-  learn(tickets: Schemas['DoorTicket'][], keys: Schemas['TicketKey'][], organization = '', slots: Slot[] = []): void {
+  learn(tickets: Schemas['DoorTicket'][], keys: Schemas['TicketKey'][], organization = '', slots: Slot[] = [], readAt = Infinity): void {
+    this.readAt = readAt;
+    this.unlisted.clear();
     this.slots = new Map(slots.map((slot) => [slot.id, slot]));
     this.organization = organization;
     this.old = new Map(tickets.flatMap(({ ticket, old_code }) => (old_code ? [[old_code, ticket]] : [])));
@@ -87,19 +99,21 @@ export class DoorList {
     return this.old.size > 0;
   }
 
-  /** Somebody went in or out, here or as a node said. */
-  passed(ticket: string, way: Schemas['Way']): void {
+  /** Somebody went in or out, here or as a node said, or their admission was undone. */
+  passed(ticket: string, way: Passage): void {
     const of = this.tickets.get(ticket);
-    if (of) [of.inside, of.came] = [way === 'in', true];
+    if (of) [of.inside, of.came] = [way === 'in', way !== 'undone'];
+    else if (way === 'undone') this.unlisted.delete(ticket);
+    else this.unlisted.set(ticket, way === 'in');
   }
 
   about(ticket: string): Partial<Schemas['DoorTicket']> & { startsAt: string | undefined } {
     const of = this.tickets.get(ticket);
-    return { ...of, startsAt: this.slots.get(of?.showtime ?? '')?.starts_at };
+    return { ticket, ...of, startsAt: this.slots.get(of?.showtime ?? '')?.starts_at };
   }
 
-  /** With `now`, a first entry outside the ticket's slot is refused. */
-  async judge(text: string, way: Schemas['Way'], now?: number): Promise<Found> {
+  /** With `now`, a first entry outside the ticket's slot is refused. `isVouchedFor` admits a code that is newer than the list. */
+  async judge(text: string, way: Schemas['Way'], now?: number, isVouchedFor = false): Promise<Found> {
     const what = scanOf(text);
     if (what && 'ticket' in what) return this.admit(what.ticket, Infinity, way, now);
     const claim = what && claimOf(what.code);
@@ -111,6 +125,10 @@ export class DoorList {
     const isForOther = 'showtime' in claim && claim.showtime !== this.showtime && !this.slots.has(claim.showtime);
     // Such a ticket may also have been imported for another performance, whose list this door does not have.
     if (signature === 'invalid') return { word: isForOther && this.hasOld ? 'not_listed' : 'forged' };
+    const isNewer = 'seasonTicket' in claim
+      ? !this.cards.has(claim.seasonTicket) && madeAt(claim.seasonTicket) >= this.readAt - BASKET_MS
+      : !isForOther && !this.tickets.has(claim.ticket) && madeAt(claim.ticket) >= this.readAt;
+    if (isNewer && signature === 'valid') return this.admitNewer('ticket' in claim ? claim.ticket : claim.seasonTicket, way, isVouchedFor);
     if ('seasonTicket' in claim) return this.admitCard(claim.seasonTicket, claim.generation, way, now);
     const { ticket, generation } = claim;
     if (isForOther) return { word: 'wrong_showtime', ticket };
@@ -129,6 +147,15 @@ export class DoorList {
     if (!of?.card) return { word: 'card.no_ticket' };
     if (generation < of.card.generation) return { word: 'card.old', ticket: of.ticket, label: of.label };
     return this.admit(of.ticket, Infinity, way, now);
+  }
+
+  /** The list cannot know whether such a ticket has been refunded or used, so staff decide. */
+  private admitNewer(ticket: string, way: Schemas['Way'], isVouchedFor: boolean): Found {
+    const inside = this.unlisted.get(ticket);
+    if (inside === undefined && !isVouchedFor) return { word: 'newer', ticket };
+    if (inside === (way === 'in')) return { word: inside ? 'already_inside' : 'not_inside', ticket };
+    this.passed(ticket, way);
+    return { word: way === 'in' ? 'admitted' : 'left', ticket };
   }
 
   private admit(ticket: string, generation: number, way: Schemas['Way'], now?: number): Found {

@@ -48,6 +48,15 @@ export function bringIn(showtime: string): Promise<void> {
   return now;
 }
 
+/** Drops a ticket's last entry, and the exit after it, unless a node has them by now. Says whether it did. */
+export async function dropLateEntry(showtime: string, ticket: string): Promise<boolean> {
+  await underway.get(showtime)?.catch(() => undefined);
+  const all = waitingAt(showtime);
+  const entry = all.findLastIndex((one) => one.ticket === ticket && one.scan.way !== 'out');
+  if (entry >= 0) keep(SCANS + showtime, all.filter((one, nth) => nth < entry || one.ticket !== ticket));
+  return entry >= 0;
+}
+
 /** Brings in what waits of all doors that this browser stood at. */
 export async function bringAllIn(): Promise<void> {
   for (const name of device.named(SCANS)) await bringIn(name.slice(SCANS.length)).catch(() => undefined);

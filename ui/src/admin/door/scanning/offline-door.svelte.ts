@@ -4,18 +4,19 @@ import { client, drawn, given, type Schemas } from '$lib/api/client';
 import { cluster } from '$lib/api/clock';
 import { type Problem, problemOf } from '$lib/api/problem';
 import { store, stored } from '$lib/api/storage';
-import { DoorList, type Found } from './door-list';
+import { DoorList, type Found, type Passage } from './door-list';
 import { slotsAtDoor } from './entry-slots';
 import { keepDoor, type KeptDoor, keptDoor, namesEnd, passedAt, withoutNames } from '$domain/offline/kept-door';
-import { addLate, bringIn, type Conflict, conflictsAt, forgetConflicts, type Late, waitingAt } from './late-scans';
+import { addLate, bringIn, type Conflict, conflictsAt, dropLateEntry, forgetConflicts, type Late, waitingAt } from './late-scans';
 import type { Shown } from '$admin/shared/showtimes/programme';
+import { undoAdmission } from './undo-admission';
 import { ticketNumberOf } from './ticket-number';
 
 /** How old the list may be that a door would go on by. */
 const LIST_EVERY_MS = 60_000;
 
 /** Who went in or out here, and when: a list that was read before does not know of it. */
-type Passed = { ticket: string; way: Schemas['Way']; at: number };
+type Passed = { ticket: string; way: Passage; at: number };
 
 /** No node could be asked, or those that answer are too few to decide. */
 export const isAway = (of: Problem): boolean => of.status === 0 || of.status >= 502;
@@ -55,6 +56,11 @@ export class OfflineDoor {
     return this.kept?.slots?.[0]?.starts_at;
   }
 
+  /** With timed entry, the slot that somebody who comes now would be sold. */
+  get currentSlot(): string | undefined {
+    return this.kept?.slots?.findLast(({ starts_at }) => Date.parse(starts_at) <= cluster.now())?.id;
+  }
+
   get tickets(): Schemas['DoorTicket'][] {
     return this.kept?.tickets ?? [];
   }
@@ -92,7 +98,7 @@ export class OfflineDoor {
     if (this.away || (!this.isDue && age >= 0 && age < LIST_EVERY_MS)) return;
     this.isDue = false;
     const isTimed = shown.showtime.timed_entry;
-    const at = Date.now();
+    const [at, clusterAt] = [Date.now(), cluster.now()];
     const tickets: Schemas['DoorTicket'][] = [];
     let cursor: string | undefined;
     do {
@@ -103,21 +109,28 @@ export class OfflineDoor {
     } while (cursor);
     const { keys } = await given(client.GET('/api/v1/organizations/{organization}/ticket-keys', { params: { path: { organization: shown.event.organization } } }));
     const slots = isTimed ? (await slotsAtDoor(shown.showtime)).map(({ id, starts_at, ends_at, on_sale_until }) => ({ id, starts_at, ends_at, on_sale_until })) : [];
-    await keepDoor(this.learn({ shown, tickets, keys, slots, at }));
+    await keepDoor(this.learn({ shown, tickets, keys, slots, at, clusterAt }));
     store(this.name, this.since(at));
   }
 
   /** A node let somebody through. */
-  passed(ticket: string, way: Schemas['Way']): void {
+  passed(ticket: string, way: Passage): void {
     this.list.passed(ticket, way);
     this.changes += 1;
     store(this.name, [...this.since(0), { ticket, way, at: Date.now() }]);
   }
 
+  /** Only an admission that is still waiting on this device can be undone without a network. */
+  async undo(ticket: string, headers: Record<string, string>): Promise<void> {
+    if (!(await dropLateEntry(this.showtime, ticket))) await undoAdmission(ticket, headers);
+    this.passed(ticket, 'undone');
+    this.look();
+  }
+
   /** Decides by the list, and keeps the scan if somebody goes through. */
-  async scan(text: string, scan: Schemas['ScanBody'], way: Schemas['Way']): Promise<Found> {
+  async scan(text: string, scan: Schemas['ScanBody'], way: Schemas['Way'], isVouchedFor: boolean): Promise<Found> {
     const now = scan.slots === 'current' ? cluster.now() : undefined;
-    const found = scan.ticket && ticketNumberOf(scan.ticket) ? this.list.judgeNumber(scan.ticket, way, now) : await this.list.judge(text, way, now);
+    const found = scan.ticket && ticketNumberOf(scan.ticket) ? this.list.judgeNumber(scan.ticket, way, now) : await this.list.judge(text, way, now, isVouchedFor);
     if (found.ticket && (found.word === 'admitted' || found.word === 'left')) {
       addLate(this.showtime, { id: drawn(), at: new Date().toISOString(), scan: scan.slots ? { ...scan, slots: 'day' } : scan, ticket: found.ticket, ...(found.label ? { label: found.label } : {}) });
       this.passed(found.ticket, way);
@@ -137,8 +150,8 @@ export class OfflineDoor {
   private learn(door: KeptDoor): KeptDoor {
     this.isOver = namesEnd(door) <= cluster.now();
     this.kept = this.isOver ? withoutNames(door) : door;
-    const { shown, tickets, keys, slots, at } = this.kept;
-    this.list.learn(tickets, keys, shown.event.organization, slots);
+    const { shown, tickets, keys, slots, at, clusterAt } = this.kept;
+    this.list.learn(tickets, keys, shown.event.organization, slots, clusterAt);
     this.hasOld = this.list.hasOld;
     for (const one of this.since(at)) this.list.passed(one.ticket, one.way);
     this.at = at;

@@ -6,6 +6,9 @@ import type { Key as StaffKey } from 'texts:admin';
 export type Outcome = {
   word: StaffKey;
   ok: boolean;
+  ticket?: string;
+  /** The name of the pass or the subscription. */
+  pass?: string | null;
   seat?: string;
   attributes?: string[];
   type?: string;
@@ -32,8 +35,13 @@ export function outcomeOf(verdict: string, scan: Schemas['ScanBody'], known: Ret
   const { ticket, generation, label: seat, ticket_type_name: type, name, attributes, memberships, startsAt } = known;
   const ok = verdict === 'admitted' || verdict === 'left';
   const slot = verdict === 'wrong_showtime' ? undefined : startsAt;
-  const outcome = { word: `verdict.${verdict}` as StaffKey, ok, seat, attributes, type, name, memberships, slot };
+  const about = { ticket, pass: known.package_name, seat, attributes, type, name, memberships, slot };
+  const outcome = { word: `verdict.${verdict}` as StaffKey, ok, ...about };
   const again = { ticket, generation, way: scan.way };
+  if (verdict === 'newer') {
+    const label = scan.way === 'out' ? 'door.let.out' : 'door.let.anyway';
+    return { ...outcome, offer: { label, scan: { code: scan.code, way: scan.way } } };
+  }
   if (verdict === 'too_early' || verdict === 'too_late') {
     return { ...outcome, offer: { label: 'door.let.anyway', scan: { ...again, slots: 'day' } } };
   }

@@ -3,7 +3,7 @@ import { searchIn } from './search';
 
 const tickets = [
   { name: 'Işıl Müller', number: 'K7TM-4QXP-H3D', label: 'Stalls B-2' },
-  { name: 'Søren O’Neill', number: 'C2DF-9WXY-K4M', label: 'Stalls B-20' },
+  { name: 'Søren O’Neill', buyer: 'Ada Byron', number: 'C2DF-9WXY-K4M', label: 'Stalls B-20' },
   { number: 'C2DF-3HJK-M5N', label: 'Floor' },
 ];
 
@@ -11,6 +11,7 @@ test.each([
   ['muller isil', [0]],
   ['MUELLER', [0]],
   ['soren oneill', [1]],
+  ['byron', [1]],
   ['k7tm 4qxp', [0]],
   ['c2df', [1, 2]],
   ['b2', [0]],

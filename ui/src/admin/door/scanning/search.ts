@@ -1,8 +1,8 @@
-// Finds tickets on a door's list by name, booking reference or seat.
+// Finds tickets on a door's list by name, buyer, booking reference or seat.
 import type { Schemas } from '$lib/api/client';
 import { fold } from '$admin/kit/fold';
 
-type Ticket = Pick<Schemas['DoorTicket'], 'name' | 'number' | 'label'>;
+type Ticket = Pick<Schemas['DoorTicket'], 'name' | 'buyer' | 'number' | 'label'>;
 
 /** Unicode does not split these into a letter and an accent. */
 const LETTERS: Record<string, string> = { ø: 'o', ł: 'l', đ: 'd', æ: 'ae', œ: 'oe' };
@@ -16,12 +16,15 @@ function wordsOf(text: string): string[] {
   );
 }
 
+/** Müller may be typed as Muller or as Mueller. */
+const spellingsOf = (name: string): string[] =>
+  [...new Set([name, name.replace(/[äöü]/gi, '$&e')])].map((one) => wordsOf(one).join(''));
+
 /** Prepares the list once, because an arena has tens of thousands of tickets to search at every key. */
 export function searchIn<T extends Ticket>(tickets: T[]): (query: string) => T[] {
   const entries = tickets.map((ticket) => ({
     ticket,
-    // Müller may be typed as Muller or as Mueller.
-    names: [ticket.name ?? '', ticket.name?.replace(/[äöü]/gi, '$&e') ?? ''].map((name) => wordsOf(name).join('')),
+    names: [ticket.name, ticket.buyer].flatMap((name) => (name ? spellingsOf(name) : [])),
     seat: ` ${wordsOf(ticket.label).join(' ')} `,
     number: wordsOf(ticket.number).join(''),
   }));

@@ -4,8 +4,11 @@ let audio: AudioContext | undefined;
 /** To be called from a click or a key, without which browsers stay silent. */
 export function allowSound(): void {
   try {
+    // An iPhone's silent switch mutes Web Audio, unless the page says that it plays media.
+    const { audioSession } = navigator as { audioSession?: { type: string } };
+    if (audioSession) audioSession.type = 'playback';
     audio ??= new AudioContext();
-    void audio.resume();
+    audio.resume().catch(() => undefined);
   } catch {
     // A verdict is also seen and read.
   }
@@ -22,11 +25,19 @@ function tone(frequency: number, from: number, seconds: number): void {
   of.stop(audio.currentTime + from + seconds);
 }
 
+/** A tone that comes later than this would be taken for the next ticket's. */
+const LATE_MS = 1_000;
+
 export function signal(ok: boolean): void {
-  if (ok) tone(1_046, 0, 0.18);
-  else {
+  const asked = performance.now();
+  const sound = () => {
+    if (performance.now() - asked > LATE_MS) return;
+    if (ok) return tone(1_046, 0, 0.18);
     tone(220, 0, 0.22);
     tone(196, 0.26, 0.3);
-  }
+  };
+  // Safari interrupts the sound when the screen is locked, and a scan by camera has no click that would resume it.
+  if (audio?.state === 'running') sound();
+  else audio?.resume().then(sound, () => undefined);
   navigator.vibrate?.(ok ? 60 : [120, 80, 120]);
 }
