@@ -87,6 +87,7 @@ const FILES = {
   'season.mjs': 'season',
   'door.mjs': 'door',
   'door-search.mjs': 'doorSearch',
+  'attendees.mjs': 'attendees',
   'house-seats.mjs': 'houseSeats',
   'front-of-house.mjs': 'frontOfHouse',
   'widget.mjs': 'widget',

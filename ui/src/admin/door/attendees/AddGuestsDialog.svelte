@@ -61,7 +61,7 @@
     <textarea {id} rows="5" spellcheck="false" aria-invalid={isTooLong} aria-describedby="{id}-hint" bind:value={text}
     ></textarea>
     <span id="{id}-hint" class={isTooLong ? 'wrong' : 'hint'}>
-      {isTooLong ? t('guests.too_many', { n: GUESTS_AT_ONCE_MAX }) : t('guests.lines.hint')}
+      {isTooLong ? t('guests.too_long', { n: GUESTS_AT_ONCE_MAX }) : t('guests.lines.hint')}
     </span>
   </div>
   <Field label={t('guests.reason')} required pattern=".*\S.*" maxlength={NAME_CHARS_MAX} bind:value={reason} />

@@ -130,7 +130,7 @@
         >
           {#snippet row(person)}
             {@const zone = dates.find((date) => date.id === person.showtime)?.zone ?? houseZone}
-            {@const kind = new Set([person.package_name, person.ticket_type_name, person.label])}
+            {@const kind = new Set([person.package_name, ...person.ticket_type_name.split(', '), person.label])}
             <tr>
               <th scope="row" class="whole">
                 <a href="/admin/order/{person.order}"><Exact text={person.name || person.booking_reference} /></a>
@@ -141,7 +141,7 @@
               {#if !one}
                 <td><Exact text="{dayShort(person.starts_at, zone)}, {time(person.starts_at, zone)}" /></td>
               {/if}
-              <td><Exact text={[...kind].filter(Boolean).join(' · ')} /></td>
+              <td><Exact text={[...kind].filter(Boolean).join(', ')} /></td>
               {#if hasExtras}{@render cell(t('attendees.extras'), person.extras.join(', '))}{/if}
               <td data-name={t('door.who.came')} class:blank={!person.arrived_at}>
                 {#if person.arrived_at}<Exact text={time(person.arrived_at, zone)} />{/if}

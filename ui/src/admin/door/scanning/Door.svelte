@@ -255,7 +255,7 @@
     {:else}<div><strong>{tell('door.ready')}</strong></div>{/if}
   </div>
   {#if last?.offer && !refused}{@const { label, scan: again } = last.offer}<button class="button wide offer" type="button" disabled={busy} onclick={() => pass(again)}>{tell(label)}</button>{/if}
-  <p class="row next">
+  <p class="row next" class:has-offer={last?.offer}>
     {#if may('sell') && !offline.away}<a class="button" href="/admin/sale/{offline.currentSlot ?? id}?door">{tell('door.sell')}</a>{/if}
     {#if last && !refused && canUndo(last)}<button class="button quiet push" type="button" disabled={busy} onclick={() => (undoing = last)}>{tell('door.undo')}</button>{/if}
   </p>
@@ -297,6 +297,7 @@
   .offer { margin-block-end: var(--s4); }
   /* It keeps its height, so that the camera's picture does not jump with each scan. */
   .next { min-block-size: var(--control); max-inline-size: none; margin-block: calc(-1 * var(--s2)) var(--s2); }
+  .has-offer { min-block-size: 0; }
   .number { font-size: 0.9rem; overflow-wrap: anywhere; }
   .tools { display: grid; gap: var(--s5); grid-template-columns: minmax(0, 1fr); }
   @media (min-width: 800px) { .tools { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); } }

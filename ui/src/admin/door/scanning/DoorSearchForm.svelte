@@ -26,14 +26,14 @@
   let query = $state('');
   let keys = '';
   let most = $state(PAGE);
-  const search = $derived(searchIn(bySurname(door.tickets, houseLanguage())));
-  const found = $derived(query.trim() ? search(query) : undefined);
+  const search = $derived(searchIn(door.tickets));
+  const found = $derived(query.trim() ? bySurname(search(query), houseLanguage()) : undefined);
 
-  /** A long list takes a moment to sort, which is better spent before the first key. */
-  function prepare(): void {
-    door.renew();
-    setTimeout(() => search(''));
-  }
+  // A long list takes a moment to prepare, which is better spent before the first key.
+  let hasFocus = $state(false);
+  $effect(() => {
+    if (hasFocus) void search;
+  });
 
   /** A hand scanner types wherever the focus was left, also behind a name. */
   function onsubmit(event: Event): void {
@@ -54,7 +54,8 @@
       autocomplete="off"
       spellcheck="false"
       bind:value={query}
-      onfocus={prepare}
+      bind:focused={hasFocus}
+      onfocus={() => door.renew()}
       onkeydown={(event) => (keys += american(event))}
       oninput={() => (most = PAGE)}
     />

@@ -26,7 +26,7 @@ export function searchIn<T extends Ticket>(tickets: T[]): (query: string) => T[]
     ticket,
     names: [ticket.name, ticket.buyer].flatMap((name) => (name ? spellingsOf(name) : [])),
     seat: ` ${wordsOf(ticket.label).join(' ')} `,
-    number: wordsOf(ticket.number).join(''),
+    number: ticket.number.replaceAll('-', '').toLowerCase(),
   }));
   return (query) => {
     const words = wordsOf(query);

@@ -5,6 +5,7 @@
   import { feeName, list, money } from '$lib/i18n/format';
   import { say } from '$lib/i18n/words.svelte';
   import { lineName } from '$domain/order-lines/lines';
+  import { atSteps } from '$domain/seat-map/steps';
   import Exact from '$lib/components/Exact.svelte';
   import { includedReductions, reductionLines } from '$domain/orders/reductions';
   import { amountIn } from '$admin/kit/money/format';
@@ -20,17 +21,19 @@
   const show = $derived(amountIn(sale.currency));
 
   function held({ places, areas = [] }: Schemas['Hold']): Line[] {
-    const tickets = new Map<string, { quantity: number; amount: number }>();
+    const tickets = new Map<string, { name: string; quantity: number; amount: number }>();
     for (const place of [...places, ...areas]) {
       const tier = sale.desk.showtime.price_tiers.find(({ id }) => id === place.tier);
       const name = ['area' in place ? place.label : tier?.name, tier?.ticket_types?.find(({ id }) => id === place.ticket_type)?.name].filter(Boolean).join(', ');
-      const [quantity, before] = ['quantity' in place ? place.quantity : 1, tickets.get(name)];
-      tickets.set(name, { quantity: (before?.quantity ?? 0) + quantity, amount: (before?.amount ?? 0) + place.price.amount * quantity });
+      // Tickets of one type can be at different price steps.
+      const key = `${name} ${place.price.amount}`;
+      const [quantity, before] = ['quantity' in place ? place.quantity : 1, tickets.get(key)];
+      tickets.set(key, { name, quantity: (before?.quantity ?? 0) + quantity, amount: (before?.amount ?? 0) + place.price.amount * quantity });
     }
-    return [...tickets].map(([name, { quantity, amount }]) => ({ text: `${quantity} × ${name}`, amount }));
+    return [...tickets.values()].map(({ name, quantity, amount }) => ({ text: `${quantity} × ${name}`, amount }));
   }
   function wanted(): Line[] {
-    const tickets = sale.offers.flatMap((offer) => offer.types.map((type, n) => ({ offer, type, quantity: sale.counts(offer)[n] ?? 0 }))).filter(({ quantity }) => quantity);
+    const tickets = atSteps(sale.offers.flatMap((offer) => offer.types.map((type, n) => ({ offer, tier: { id: offer.tier }, type, quantity: sale.counts(offer)[n] ?? 0 }))), sale.held).filter(({ quantity }) => quantity);
     const lines = tickets.map(({ offer, type, quantity }) => ({ text: `${quantity} × ${offer.name}${type.id ? `, ${type.name}` : ''}`, amount: type.further.amount * quantity }));
     const once = estimate(tickets) - sumOf(lines.map((line) => line.amount));
     const saving = estimate(sale.member.charged(sale.offers.map((offer) => ({ offer, counts: sale.counts(offer) })))) - estimate(tickets);

@@ -71,9 +71,10 @@
     <label class="field"><span>{tell('audit.from')}</span><input type="date" max="9999-12-31" bind:value={from} /></label>
     <button class="button main" disabled={!found.dates.length && !matching.length}>{word('desk.first')}<kbd aria-hidden="true">↵</kbd></button>
   </form>
-  {#if matching.length}
-    <nav class="row subscriptions" aria-label={tell('nav.packages')}><strong>{tell('nav.packages')}</strong>{#each matching as one (one.id)}<a class="button" href="/admin/desk/{one.id}{forCustomer(customer)}">{one.name}</a>{/each}</nav>
-  {/if}
+  {#each [false, true] as isPass (isPass)}
+    {@const [all, label] = [matching.filter(({ pass }) => pass === isPass), isPass ? word('desk.passes') : tell('nav.packages')]}
+    {#if all.length}<nav class="row subscriptions" aria-label={label}><strong>{label}</strong>{#each all as one (one.id)}<a class="button" href="/admin/desk/{one.id}{forCustomer(customer)}">{one.name}</a>{/each}</nav>{/if}
+  {/each}
 {/if}
 {#if problem}<Refusal {problem} retry={() => location.reload()} />
 {:else if !found}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>

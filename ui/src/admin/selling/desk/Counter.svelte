@@ -3,6 +3,7 @@
   import { onDestroy, tick, untrack } from 'svelte';
   import '$domain/seat-map/seats.css';
   import type { Schemas } from '$lib/api/client';
+  import { now } from '$lib/api/now.svelte';
   import { dayShort, time } from '$lib/i18n/format';
   import { go, here } from '$lib/navigation/router.svelte';
   import type { House } from '$domain/seat-map/house';
@@ -23,11 +24,13 @@
   import { columnsOf, sumOf } from '$admin/shared/desk/basket';
   import { leaveSale } from '$admin/shared/desk/sale-items.svelte';
   import { forCustomer, openFor, openRenewal, setBuyer } from './customer';
+  import { isOnNow } from './dates';
   import Grid from './Grid.svelte';
   import { shortcuts } from './keys';
   import { recallSale, rememberSale, type Sold } from './last-sale';
   import LastSale from './LastSale.svelte';
   import NextDates from './NextDates.svelte';
+  import Passes from './DeskPassLinks.svelte';
   import Pay from './Pay.svelte';
   import { storeSale } from './reload';
   import { Sale } from './sale.svelte';
@@ -39,9 +42,10 @@
   let { live, house, shown, subscription }: { live: LiveHouse; house: House; shown: Shown; subscription?: Subscription | undefined } = $props();
   const { showtime, zone } = $derived(shown);
   const till = new OwnTill();
+  const isAtDoor = new URLSearchParams(here.query).has('door');
   // None of these change while the component exists.
   // svelte-ignore state_referenced_locally
-  const sale = new Sale({ house, showtime, subscription, title: shown.event.title, zone, version: () => live.version, till, onsold });
+  const sale = new Sale({ house, showtime, subscription, isAtDoor, title: shown.event.title, zone, version: () => live.version, till, onsold });
 
   let grid: ReturnType<typeof Grid> | undefined = $state();
   let seats: ReturnType<typeof Seats> | undefined = $state();
@@ -60,6 +64,8 @@
   const dates = $derived(
     subscription?.dates.filter(({ status }) => status === 'included' || (sale.isRenewal && status === 'postponed')) ?? [],
   );
+
+  const doorHref = $derived(`/admin/door/${subscription ? (subscription.dates.findLast((date) => isOnNow(date, now()))?.showtime ?? '') : showtime.id}`.replace(/\/$/, ''));
 
   async function focusGrid(): Promise<void> {
     await tick();
@@ -143,19 +149,20 @@
 <svelte:window {onkeydown} onpagehide={() => storeSale(sale.items, sale.buyer, sale.payment.entered)} />
 <Head title={tell('nav.desk')} window="{tell('nav.desk')}: {shown.event.title}">
   {#snippet sub()}{#if subscription}<a href="/admin/subscription/{subscription.id}"><strong>{subscription.name}</strong></a> · {subscriptions('subs.performances', { n: dates.length })}{#if subscription.renewal_phase}{' · '}<a href="/admin/subscription/{subscription.id}?view=renewal&list">{subscriptions('subs.renewal')}</a>{/if}{:else}<NextDates {shown} free={known ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/if}{/snippet}
+  {#if isAtDoor}<a class="button" href={doorHref}>{word('desk.door')}</a>{:else}
   <a class="button" href={otherDates}>{word('desk.other')}<kbd aria-hidden="true">D</kbd></a>
   <button class="button" type="button" disabled={!sale.ready && !sale.tickets} title={word('desk.add.hint')} onclick={addDate}>{word('desk.add')}<kbd aria-hidden="true">A</kbd></button>
-  {#if !sale.hasSubscription}<button class="button" type="button" disabled={(!sale.ready && !sale.tickets) || sale.isJoining} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.isAllReserved ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>{/if}
+  {#if !sale.hasSubscription}<button class="button" type="button" disabled={(!sale.ready && !sale.tickets) || sale.isJoining} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.isAllReserved ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>{/if}{/if}
 </Head>
 
 <div class="desk" class:many-types={types > 3} style:--last-height="{lastHeight}px" style:--types={types}>
   <form id="tickets" class="stack tickets" onsubmit={(e) => { e.preventDefault(); void find(); }}>
-    <Step number={1} at={step} title={subscription ? subscriptions('subs.tickets') : word('desk.tickets')}>
+    <Step number={1} at={step} title={subscription?.pass ? word('desk.passes') : subscription ? subscriptions('subs.tickets') : word('desk.tickets')}>
       <button class="button quiet" type="button" onclick={startOver}>
         {word(sale.isAllReserved ? (sale.ready && !sale.waiver ? 'desk.leave' : 'desk.reserve.discard') : 'desk.over')}<kbd aria-hidden="true">Esc</kbd>
       </button>
     </Step>
-    {#if subscription && !isSoldAtDesk(subscription)}<div class="note warn"><p><strong>{subscriptions('subs.problem')}</strong><br />{subscription.problem ?? (subscription.state === 'on_sale' && subscription.sale === 'unavailable' ? subscriptions('subs.problem.other') : '')}</p></div>
+    {#if subscription && !isSoldAtDesk(subscription)}<div class="note warn"><p><strong>{subscription.pass ? word('desk.pass.off') : subscriptions('subs.problem')}</strong><br />{subscription.problem ?? (subscription.state === 'on_sale' && subscription.sale === 'unavailable' ? subscriptions('subs.problem.other') : '')}</p></div>
     {:else if showtime.state !== 'on_sale' && showtime.state !== 'closed'}<div class="note warn"><p>{word('desk.off')}</p></div>{/if}
     {#if sale.isRenewal}<div class="note"><p>{subscriptions('subs.desk.renewal')}</p></div>{/if}
     {#if sale.hasOtherCurrency}<div class="note warn"><p>{word('desk.currency')}</p></div>{/if}
@@ -168,7 +175,8 @@
       {#if override === 'before_sale' && showtime.presales?.length}{#await import('$admin/catalogue/presales/PresaleSummary.svelte') then { default: Presales }}<div><Presales of={showtime} {zone} /><div class="small dim">{word('desk.presales')}</div></div>{/await}{/if}
     {/each}
     <p class="keys"><span><kbd>←</kbd><kbd>→</kbd><kbd>↑</kbd><kbd>↓</kbd>{word('desk.key.move')}</span><span><kbd>0</kbd>–<kbd>9</kbd>{word('desk.key.count')}</span><span><kbd>↵</kbd>{word('desk.key.enter')}</span></p>
-    {#if subscription}<p class="small dim">{word('desk.subscription.terms')}</p>{/if}
+    {#if subscription}<p class="small dim">{word(subscription.pass ? 'desk.pass.terms' : 'desk.subscription.terms')}</p>
+    {:else}<Passes showtime={showtime.id} query={isAtDoor ? '?door' : ''} />{/if}
     {#if !subscription || subscription.presales?.some(({ voucher }) => voucher)}<label class="promo"><span>{word('desk.promo')}</span><input class="input" maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" readonly={sale.busy} bind:value={sale.voucher} oninput={() => sale.edit()} /></label>{/if}
     <!-- Enter in a cell submits the form, also while the button in the third column is another one. -->
     <button hidden aria-label={word('desk.find')}></button>

@@ -1,5 +1,6 @@
 <!-- How many tickets, by price and ticket type. The arrow keys move between the cells. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { client, given } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
@@ -18,10 +19,19 @@
   const columns = $derived(columnsOf(sale.offers));
 
   const QUOTAS_EVERY_MS = 3_000;
-  let left = $derived(quotasLeft(sale.desk.showtime));
-  // The live feed has no ticket types. If this fails, the server still refuses what exceeds a quota.
-  repeat(QUOTAS_EVERY_MS, async () => {
-    if (left.size) left = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: sale.desk.showtime.id } } })).then(quotasLeft, () => left);
+  const left = $derived(quotasLeft(sale.priced));
+  // A step that has run out opens again when a basket is given up.
+  const hasSteps = $derived(sale.desk.showtime.price_tiers.some((tier) => [tier, ...(tier.ticket_types ?? [])].some((one) => one.early_prices?.length)));
+  /** The live feed has no ticket types. If this fails, the server still decides about quotas and prices. */
+  async function readPrices(): Promise<void> {
+    if (!left.size && !hasSteps) return;
+    const now = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: sale.desk.showtime.id } } })).catch(() => undefined);
+    if (now) sale.priced = { ...sale.desk.showtime, prices: now.prices };
+  }
+  repeat(QUOTAS_EVERY_MS, readPrices);
+  $effect(() => {
+    void sale.held;
+    void untrack(readPrices);
   });
 
   const typeIn = (offer: Offer, column: number) => offer.types.findIndex((type) => (type.id ? type.name === columns[column] : column === 0));
@@ -65,11 +75,13 @@
             {@const type = offer.types[n]}
             <td>{#if type}
               {@const rest = left.get(type.id)}
+              {@const early = !sale.held && type.steps?.[0]?.left}
               {@const { further, usual } = sale.member.priceOf(offer, type)}
               <label class="cell" class:on={counts[n]}><span><Exact text={money(further, true)} />{#if usual && usual.further.amount > further.amount && !counts[n]}<br /><Usual price={money(usual.further, true)} />{/if}</span>
                 <input inputmode="numeric" autocomplete="off" data-cell="{row} {column}" aria-label={[offer.name, type.id && type.name, money(further, true)].filter(Boolean).join(', ')} aria-describedby={rest === undefined ? undefined : `quota-${row}-${column}`} readonly={sale.busy} value={counts[n] || ''}
                   onfocus={(e) => e.currentTarget.select()} oninput={(e) => set(e.currentTarget, offer, n)} onkeydown={(e) => move(e, row, column)} /></label>
               {#if rest !== undefined}<span class="dim small" id="quota-{row}-{column}" data-quota>{rest ? word('desk.left', { n: rest }) : word('desk.gone')}</span>{/if}
+              {#if early}<div class="dim small" data-step>{word('desk.step', { n: early })}</div>{/if}
             {/if}</td>
           {/each}
         </tr>

@@ -46,9 +46,11 @@
   const total = $derived(money({ ...order.total, amount: order.payments[0]?.kind === 'comp' ? 0 : order.total.amount + (order.rounding?.amount ?? 0) }));
 
   const [cards, singles] = $derived([order.season_tickets?.length ?? 0, singleTickets(order.tickets)]);
+  const isPass = $derived(!!order.season_tickets?.every(({ pass }) => pass));
+  const inside = $derived(order.tickets.filter((ticket) => ticket.state === 'valid' && ticket.inside_since).length);
   const lines = $derived(chargedLines(order).map(lineName));
   const giftCode = $derived(giftLineOf(order)?.gift?.code);
-  const count = $derived([cards && word('desk.count.season', { n: cards }), singles.length && word('desk.count', { n: singles.length }), ...lines].filter(Boolean).join(', '));
+  const count = $derived([cards && word(isPass ? 'desk.count.pass' : 'desk.count.season', { n: cards }), singles.length && word('desk.count', { n: singles.length }), ...lines].filter(Boolean).join(', '));
 
   const undone = $derived({ tickets: order.tickets.filter(({ state }) => state === 'valid').map(({ id }) => id), lines: refundableLines(order).map(({ line }) => ({ line })) });
   const preview = refundPreview(() => (asks === 'undo' && stands && !work.busy ? { order: order.id, body: undone } : undefined));
@@ -61,7 +63,7 @@
     await printTickets(order, singles.map(({ id }) => id));
   });
   export const undo = () => stands && (asks = 'undo');
-  onMount(() => void (printer().afterSale && !sold.isRecalled && print()));
+  onMount(() => void (printer().afterSale && !sold.isRecalled && inside < order.tickets.length && print()));
 
   function close(): void {
     asks = undefined;
@@ -88,10 +90,11 @@
   <span class="sign" class:ok={stands} aria-hidden="true">{stands ? '✓' : '×'}</span>
   <span><a href="/admin/order/{order.id}"><Filled text={word(stands ? 'desk.last' : 'desk.undone')} time={time(order.placed_at, zone)} /></a>:
     <strong data-reference><Exact text={order.booking_reference} /></strong>,
-    <strong>{count}, <Exact text={total} /></strong>, <Exact text={placesIn(withSeasonSeatsOnce(order), 1)} />{#if stands && sold.change}, <strong><Filled text={word('desk.change')} amount={money({ ...order.total, amount: sold.change })} /></strong>{/if}</span>
+    <strong>{count}, <Exact text={total} /></strong>, <Exact text={placesIn(withSeasonSeatsOnce(order), 1)} />{#if stands && sold.change}, <strong><Filled text={word('desk.change')} amount={money({ ...order.total, amount: sold.change })} /></strong>{/if}
+    {#if inside}<span class="tag ok" data-let-in>{word('desk.let_in', { n: inside })}</span>{/if}</span>
 </p>
 {#if stands}
-  <button class="button" type="button" onclick={print}>{cards && !singles.length ? word('desk.print.cards', { n: cards }) : word(printer().afterSale ? 'desk.print.again' : 'desk.print')}<kbd aria-hidden="true">P</kbd></button>
+  <button class="button" type="button" onclick={print}>{cards && !singles.length ? word(isPass ? 'desk.print.passes' : 'desk.print.cards', { n: cards }) : word(printer().afterSale && !inside ? 'desk.print.again' : 'desk.print')}<kbd aria-hidden="true">P</kbd></button>
   <button class="button" type="button" onclick={undo}>{word('desk.undo')}<kbd aria-hidden="true">U</kbd></button>
   {#if giftCode}<a class="button" href="/admin/gifts?code={encodeURIComponent(giftCode)}"><span><Filled text={word('desk.gift')} code={giftCode} /></span></a>{/if}
   {#if invoice}{@const issued = invoice}<button class="button" type="button" onclick={() => work.do(() => savePdf(issued))}>{orders('billing.invoice', { number: invoice.number })} (PDF)</button>

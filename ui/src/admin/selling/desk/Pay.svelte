@@ -30,6 +30,7 @@
   import { lifting } from '$admin/shared/desk/overrides';
   import { ticketsIn } from '$admin/shared/desk/places';
   import type { Sale } from './sale.svelte';
+  import Answers from './SaleAnswerFields.svelte';
   import Step from './Step.svelte';
   import { countLeftOut } from './linked-reservations';
   import Waiver from './WaiverFields.svelte';
@@ -42,6 +43,7 @@
   let foot: HTMLElement | undefined = $state();
   /** A longer bill would leave no room for the payment if it stayed on the screen. */
   const BILL_SHARE_MAX = 0.45;
+  let nextHeight = $state(0);
   let billHeight = $state(0);
   let windowHeight = $state(innerHeight);
   let headHeight = $state(0);
@@ -60,8 +62,13 @@
   const offer = $derived(sale.ready || mayJoinFirst ? linesOffer.current : undefined);
   const { hold, payment, ready } = $derived(sale);
   const tickets = $derived(sumOf(sale.items.map((item) => ticketsIn(item.hold))));
-  const kind = $derived(sale.items.every((item) => item.hold.package) ? '.season' : printer().afterSale ? '.print' : '');
-  const seasonHolds = $derived(sale.items.filter((item) => item.hold.package && !item.isRenewal).map((item) => item.hold));
+  const kind = $derived(sale.items.every((item) => item.hold.package?.pass) ? '.pass' : sale.items.every((item) => item.hold.package) ? '.season' : printer().afterSale ? '.print' : '');
+  const seasonHolds = $derived(sale.items.filter((item) => item.hold.package && !item.hold.package.pass && !item.isRenewal).map((item) => item.hold));
+  const asked = $derived(sale.questions.byEvent);
+  const sellText = $derived(word(`desk.${payment.way === 'free' ? 'give' : 'sell'}${kind}`, { n: tickets }));
+  const letInText = $derived(word(payment.way === 'free' ? 'desk.give.let_in' : 'desk.sell.let_in'));
+  const letsInFirst = $derived(sale.desk.isAtDoor && !!sale.admitsTo);
+  const isBlocked = $derived(sale.busy || !sale.total || !!payment.missing || !!sale.obstacle);
   const leftOut = $derived(countLeftOut(sale.items));
   const loneCompanions = $derived(hold ? unaccompanied(sale.offers, hold) : 0);
   const canFind = $derived(!sale.hasOtherCurrency && (sale.tickets > 0 || (!!sale.held && !sale.reservation)));
@@ -113,6 +120,10 @@
     scrollTo(0, 0);
     void focus();
   }
+  function sell(letsIn: boolean): void {
+    if (!sale.busy) sale.letsIn = letsIn;
+    void sale.sell();
+  }
   function sellToOther(): void {
     sale.buyer.isOtherPerson = true;
     void sale.sell();
@@ -125,7 +136,7 @@
 </script>
 
 <svelte:window onresize={() => (windowHeight = innerHeight)} />
-<form class="stack" style:--head-height="{headHeight}px" style:--bill-height="{billHeight}px" onsubmit={(e) => { e.preventDefault(); void sale.sell(); }}>
+<form class="stack" style:--head-height="{headHeight}px" style:--next-height="{nextHeight}px" style:--bill-height="{billHeight}px" onsubmit={(e) => { e.preventDefault(); sell(letsInFirst); }}>
   <Step number={3} at={step} title={word('desk.pay')}>
     <button class="button quiet" type="button" onclick={askName}>{word('desk.name')}<kbd aria-hidden="true">N</kbd></button>
   </Step>
@@ -158,6 +169,7 @@
   {#if ready}<Tenders bind:this={tenders} {payment} keys={KEYS} isRestLarge={false} />{/if}
   {#if ready && sale.obstacle}<p class="note warn" role="alert" data-obstacle>{linesWord(`sell.refused.${sale.obstacle}`)}</p>{/if}
   {#if ready && payment.cash && sale.desk.till.current && !sale.desk.till.current.till}<p class="note warn small" data-no-till>{word('desk.no_till')}</p>{/if}
+  {#if ready && asked.length}<Answers events={asked} isHurried={letsInFirst} />{/if}
   {#if ready}<Waiver {sale} {tickets} />{/if}
   {#if ready && sale.isAllReserved && sale.waiver}<button class="button" type="button" onclick={onreserve}>{word('desk.reserve.save')}</button>{/if}
   {#if naming || (sale.needsName && (ready || !sale.hasSubscription)) || sale.buyer.customer || hasDetails(sale.buyer)}
@@ -171,9 +183,10 @@
   {#if sale.refused?.reason === 'name-differs'}<WhoIsMeant problem={sale.refused} caller={sale.buyer} onpick={pick} onother={sellToOther} />
   {:else if sale.refused}<Refusal problem={sale.refused} advice={adviceOn(sale.refused)} />{/if}
   <!-- Not `disabled`: the focus would be lost while the request is under way. -->
-  <div class="next">
+  <div class="next" class:at-door={letsInFirst} bind:offsetHeight={nextHeight}>
     {#if ready}
-      <button class="button main big wide" aria-disabled={sale.busy || !sale.total || !!payment.missing || !!sale.obstacle}>{word(`desk.${payment.way === 'free' ? 'give' : 'sell'}${kind}`, { n: tickets })}<kbd aria-hidden="true">↵</kbd></button>
+      <button class="button main big wide" aria-disabled={isBlocked}>{letsInFirst ? letInText : sellText}<kbd aria-hidden="true">↵</kbd></button>
+      {#if sale.admitsTo}<button class="button wide" type="button" aria-disabled={isBlocked} onclick={(e) => e.currentTarget.form?.reportValidity() && sell(!letsInFirst)}>{letsInFirst ? sellText : letInText}</button>{/if}
       {#if isOverLimit}<button class="button wide" type="button" disabled={sale.busy} onclick={() => sale.sell(true)}>{word('desk.beyond')}</button>{/if}
     {:else}
       <button class="button main big wide" form="tickets" aria-disabled={sale.busy || !canFind}>{word(sale.reservation ? 'desk.reserve.save' : sale.held ? 'desk.update' : sale.desk.house.count ? 'desk.find' : 'desk.continue')}<kbd aria-hidden="true">↵</kbd></button>
@@ -195,7 +208,12 @@
   @media (width > 50em) and (height > 30em) {
     .next { position: sticky; inset-block-end: var(--last-height); margin-block: var(--s2) calc(-1 * var(--s2)); padding-block: var(--s2); background: var(--card); }
     form :global(:is(input, button)) { scroll-margin-block-end: var(--last-height); }
-    form :global(:is([type='tel'], [type='email'], select, [data-questions], [data-questions] *)) { scroll-margin-block: 4rem calc(var(--last-height) + 5rem); }
+    form :global(:is([type='tel'], [type='email'], [role='combobox'], select, [data-answers] input, [data-questions], [data-questions] *)) { scroll-margin-block: 4rem calc(var(--last-height) + var(--next-height) + var(--s3)); }
+  }
+  /* Somebody is waiting, so on a phone the button stays above the bar of the menu. */
+  @media (width <= 40em) and (height > 36em) {
+    .at-door { position: sticky; inset-block-end: 3.5rem; z-index: 2; padding-block: var(--s2); background: var(--card); }
+    form :global(input) { scroll-margin-block-end: calc(var(--next-height) + 4rem); }
   }
   /* The bill stays under the head while the rest of the column scrolls. */
   @media (width > 50em) and (height > 45em) {

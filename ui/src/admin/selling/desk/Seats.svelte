@@ -72,7 +72,7 @@
   }
 </script>
 
-<Step number={2} at={step} title={word('desk.seats')}>
+<Step number={2} at={step} title={word(house.count ? 'desk.seats' : 'desk.entry')}>
   {#if sale.left !== undefined}<span data-held><Filled text={word('desk.held')} time={minutes(sale.left)} /></span>{/if}
 </Step>
 <div class="got" role="status">

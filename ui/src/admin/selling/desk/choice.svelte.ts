@@ -22,7 +22,7 @@ import { placesFor } from './holds';
 import type { OpenedBlock } from '$admin/shared/desk/sale-items.svelte';
 import type { Sold } from './last-sale';
 import { needed, type Override } from '$admin/shared/desk/overrides';
-import { withDefaultFirst } from './quotas';
+import { withDefaultFirst, withPricesOf } from './quotas';
 
 type Hold = Schemas['Hold'];
 /** With a `subscription`, `showtime` is that subscription in the shape of a performance. */
@@ -30,6 +30,8 @@ export type Desk = {
   house: House;
   showtime: Schemas['Showtime'];
   subscription?: Subscription | undefined;
+  /** Whether the clerk has come from the door, to sell to people who are waiting to go in. */
+  isAtDoor: boolean;
   title: string;
   zone: string;
   version: () => number;
@@ -55,6 +57,8 @@ export abstract class Choice {
   block: OpenedBlock | undefined = $state();
   busy = $state(false);
   refused: Problem | undefined = $state.raw();
+  /** The performance with the prices that were read last. */
+  priced: Schemas['Showtime'];
   readonly offers: Offer[];
   /** The seats to mark on the plan. */
   readonly mine: ReadonlySet<number>;
@@ -66,9 +70,10 @@ export abstract class Choice {
   protected reusable: Chosen[] = $state.raw([]);
 
   constructor(readonly desk: Desk) {
-    this.offers = $derived(
-      desk.version() >= 0 ? offersOf(desk.house).map((offer) => withDefaultFirst(offer, desk.showtime)) : [],
-    );
+    this.priced = $state.raw(desk.showtime);
+    if (desk.isAtDoor) this.allowed = ['after_sale'];
+    const current = (offer: Offer) => withDefaultFirst(withPricesOf(this.priced, offer), desk.showtime);
+    this.offers = $derived(desk.version() >= 0 ? offersOf(desk.house).map(current) : []);
     this.mine = $derived(new Set((this.hold ? this.heldSeats : this.wantedSeats).map(({ seat }) => seat)));
   }
 

@@ -1,6 +1,7 @@
 //! What the desk asks the server about a hold: its places, its prices, and the order that it became.
 import { client, given, type Schemas } from '$lib/api/client';
 import { Refused } from '$lib/api/problem';
+import { requestFor, ticketsOf } from '$domain/basket/tickets';
 import type { House } from '$domain/seat-map/house';
 import { freeSpaces } from '$domain/seat-map/wheelchair-need';
 import { asked, type Chosen, countsOf, type Offer, seatsOf, sumOf, type Typed } from '$admin/shared/desk/basket';
@@ -53,10 +54,7 @@ export function placesFor(basket: Basket, withSpaces: boolean): Schemas['HoldBod
 }
 
 /** Asks for the places that a hold has already, to have them priced again. */
-export const samePlaces = ({ places, areas = [] }: Hold) => ({
-  places: places.map(({ id, ticket_type }) => ({ id, ticket_type })),
-  areas: areas.map(({ area, quantity, ticket_type }) => ({ area, quantity, ticket_type })),
-});
+export const samePlaces = (hold: Hold) => requestFor(ticketsOf(hold));
 
 /** The order that a hold became, in case the answer was lost. */
 export async function orderOf({ id, token }: Hold): Promise<Schemas['Order'] | undefined> {

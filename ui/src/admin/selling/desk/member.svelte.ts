@@ -4,6 +4,7 @@ import { client, given, type Schemas } from '$lib/api/client';
 import { now } from '$lib/api/now.svelte';
 import { MemberPrices, type Tickets, withoutHold } from '$domain/memberships/prices';
 import { presaleForAny } from '$domain/memberships/presale-rules';
+import { atSteps } from '$domain/seat-map/steps';
 import type { TicketType } from '$domain/seat-map/tiers';
 import { readCustomer } from '$admin/shared/customers/customer';
 import { joinedIn } from '$admin/shared/order-lines/wanted-lines';
@@ -53,11 +54,12 @@ export class SaleMember {
   }
   /** What so many of each offer's ticket types cost this customer. */
   charged(wanted: { offer: Offer; counts: number[] }[]): Tickets[] {
-    const tickets = wanted.flatMap(({ offer, counts }) =>
+    const lines = wanted.flatMap(({ offer, counts }) =>
       offer.types.map((type, n) => ({ tier: { id: offer.tier }, type, quantity: counts[n] ?? 0 })),
     );
+    const tickets = atSteps(lines, this.sale.held);
     const benefits = withoutHold(this.standing.benefits, this.sale.held);
-    return benefits.length ? new MemberPrices(this.sale.desk.showtime, benefits).charged(tickets) : tickets;
+    return benefits.length ? new MemberPrices(this.sale.priced, benefits).charged(tickets) : tickets;
   }
   /** What the first ticket of a type costs this customer. */
   priceOf(offer: Offer, type: TicketType): TicketType {

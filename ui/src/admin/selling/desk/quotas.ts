@@ -1,5 +1,6 @@
-// Ticket types with a quota at the desk.
+// Ticket types with a quota or an early price at the desk.
 import type { Schemas } from '$lib/api/client';
+import { listed } from '$domain/seat-map/tiers';
 import type { Offer } from '$admin/shared/desk/basket';
 
 type Showtime = Schemas['Showtime'];
@@ -10,6 +11,12 @@ export function quotasLeft({ prices }: Pick<Showtime, 'prices'>): Map<string | u
   return new Map(
     types.flatMap(({ ticket_type, left }) => (typeof left === 'number' ? [[ticket_type ?? undefined, left]] : [])),
   );
+}
+
+/** The house has the prices of the moment when the desk was opened. */
+export function withPricesOf(showtime: Showtime, offer: Offer): Offer {
+  const now = listed(showtime).find(({ id }) => id === offer.tier)?.types;
+  return { ...offer, types: offer.types.map((type) => now?.find(({ id }) => id === type.id) ?? type) };
 }
 
 /** A seat that is only clicked gets the first type, which must not be a hidden one, be for companions or use up a quota. */

@@ -16,11 +16,13 @@ import { pathOf, type Subscription } from '$admin/shared/subscriptions/subscript
 import { sumOf, typedOf } from '$admin/shared/desk/basket';
 import { Choice, type Desk } from './choice.svelte';
 import { spacesFor } from './companions';
+import { isOnNow } from './dates';
 import { type Alternative, chosenAt } from './finding';
 import { orderOf, samePlaces } from './holds';
 import { dropItem, extendItems, keepBuyer, keepItem, linesWith, openDesk, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from '$admin/shared/desk/sale-items.svelte';
 import type { Sold } from './last-sale';
 import { SaleMember } from './member.svelte';
+import { SaleQuestions } from './questions.svelte';
 import { lifting, needed } from '$admin/shared/desk/overrides';
 import { ticketsIn } from '$admin/shared/desk/places';
 import { agreedTerms, readTogether } from './linked-reservations';
@@ -48,6 +50,9 @@ export class Sale extends Choice {
   left: number | undefined = $state();
   readonly payment: Payment;
   readonly member: SaleMember;
+  readonly questions: SaleQuestions;
+  /** Whether the button that was pressed last also lets the people in. */
+  letsIn = false;
   /** What several holds cost together, which need not be their sum. */
   #quoted: { contents: string; options: Schemas['PaymentOptions'] } | undefined = $state.raw();
   /** Changes whenever the total may have. */
@@ -63,12 +68,13 @@ export class Sale extends Choice {
     const due = (): Schemas['Money'] => this.total ?? { amount: sumOf(this.payment.parts.map(({ amount }) => amount)), currency: this.currency };
     this.payment = new Payment({ due, ways: () => WAYS, till: desk.till });
     this.member = new SaleMember(this);
+    this.questions = new SaleQuestions(this);
     this.#contents = $derived(JSON.stringify([this.#newWaiver, this.lines, this.items.map(({ hold }) => [hold.id, hold.receipt]), this.#stale.length]));
     $effect(() => {
       if (this.#contents) void untrack(() => this.#quote());
     });
     onMount(() => {
-      if (!saleItems().length) [wholeSale.terms, wholeSale.isOnlyOpened, wholeSale.lines] = [undefined, false, []];
+      if (!saleItems().length) [wholeSale.terms, wholeSale.isOnlyOpened, wholeSale.lines, wholeSale.answers] = [undefined, false, [], {}];
       const kept = saleItem(desk.showtime.id);
       this.buyer = { ...(saleItems().findLast(({ buyer }) => hasDetails(buyer)) ?? this).buyer };
       if (kept) {
@@ -101,6 +107,13 @@ export class Sale extends Choice {
   /** A subscription cannot be reserved or have free places, and neither can a sale that includes one. */
   get hasSubscription(): boolean {
     return this.items.some(({ hold }) => hold.package) || (!!this.desk.subscription && !this.ready);
+  }
+  /** The performance on the desk, or the date of the pass on it, to which people can be let in now. */
+  get admitsTo(): string | undefined {
+    const { showtime, isAtDoor } = this.desk;
+    if (!this.hold) return undefined;
+    if (!this.hold.package) return isAtDoor || isOnNow(showtime, now()) ? showtime.id : undefined;
+    return this.hold.package.dates.findLast((date) => isOnNow(date, now()))?.showtime;
   }
   /** Whether all that is asked for is held, so that it can be paid for. */
   get ready(): boolean {
@@ -339,7 +352,7 @@ export class Sale extends Choice {
     const { change } = payment;
     const beyond = beyondLimit || items.some(({ overrides }) => overrides.includes('group'));
     const waiver = payment.way === 'free' ? { free_places: 0, fees: false, reason: this.terms.reason.trim() } : this.waiver;
-    const body = { holds: items.map(({ hold }) => hold.id), ...bodyOf(this.lines), customer: this.buyer.customer, payment: boxOfficePayment(payment), ...(beyond ? { beyond_limit: true } : {}), buyer: buyerOf(this.buyer), waiver, replaces_offer: this.replacesOffer };
+    const body = { holds: items.map(({ hold }) => hold.id), ...bodyOf(this.lines), customer: this.buyer.customer, payment: boxOfficePayment(payment), ...(beyond ? { beyond_limit: true } : {}), buyer: buyerOf(this.buyer), waiver, replaces_offer: this.replacesOffer, answers: this.questions.answers, let_in: this.letsIn ? this.admitsTo : undefined };
     try {
       await this.#sold({ order: await this.#once.send((headers) => given(client.POST('/api/v1/orders', { headers, body }))), change });
     } catch (error) {
@@ -387,7 +400,7 @@ export class Sale extends Choice {
     this.#clearDate();
     this.refused = this.expired = undefined;
     [this.lostNote, this.buyer] = ['', nobody()];
-    [wholeSale.terms, wholeSale.isOnlyOpened, wholeSale.lines] = [undefined, false, []];
+    [wholeSale.terms, wholeSale.isOnlyOpened, wholeSale.lines, wholeSale.answers] = [undefined, false, [], {}];
     this.#itemsChanged();
     this.#resetPayment();
   }

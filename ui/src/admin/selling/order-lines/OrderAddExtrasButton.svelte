@@ -4,7 +4,7 @@
   import { go } from '$lib/navigation/router.svelte';
   import { readOnSale, readOpenFunds } from '$admin/catalogue/extras/read-extras';
   import { Query } from '$admin/kit/query.svelte';
-  import type { Offer } from '$admin/shared/order-lines/line-form';
+  import { type Offer, oncePerEvent } from '$admin/shared/order-lines/line-form';
   import OrderLineSellDialog from '$admin/shared/order-lines/OrderLineSellDialog.svelte';
   import { t } from 'texts:admin-lines';
 
@@ -17,6 +17,7 @@
     const lines = [order, ...additions].flatMap((one) => one.lines ?? []);
     return [...new Set(valid)].map((id) => ({
       id,
+      event: order.tickets.find(({ showtime }) => showtime === id)?.event ?? '',
       name: performanceOf(id),
       tickets: valid.filter((showtime) => showtime === id).length,
       owned: lines.filter(({ showtime }) => showtime === id),
@@ -24,7 +25,7 @@
   }
   const onSale = new Query(booked, async (dates): Promise<Offer | undefined> => {
     const all = await Promise.all(dates.map(async (date) => ({ ...date, extras: await readOnSale(date.id) })));
-    const performances = all.filter(({ extras }) => extras.length);
+    const performances = oncePerEvent(all);
     if (!performances.length) return undefined;
     return { currency: order.total.currency, performances, funds: await readOpenFunds(), hasGift: false };
   });

@@ -11,6 +11,8 @@
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { inWords } from '$domain/showtimes/rows';
+  import UndoAdmission from '$admin/door/scanning/AdmissionUndoDialog.svelte';
+  import { undoAdmission } from '$admin/door/scanning/undo-admission';
   import Buyer from './Buyer.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
   import OrderCustomer from '$admin/customers/records/OrderCustomerLink.svelte';
@@ -81,6 +83,7 @@
   let done = $state('');
   let showsAllSteps = $state(false);
   let moving = $state(false);
+  let undoing: Schemas['Ticket'] | undefined = $state.raw();
   let issuing = $state(false);
   let payingOut: Schemas['Refund'] | undefined = $state.raw();
 
@@ -172,6 +175,11 @@
     chosen = [];
     for (const { showtime } of shows) if (!tiers[showtime]) void loadShowtime(showtime);
   }
+  async function undo(headers: Record<string, string>): Promise<void> {
+    await undoAdmission(undoing?.id ?? '', headers);
+    [undoing, done] = [undefined, tell('verdict.undone')];
+    await load();
+  }
   const printCards = () => order && saveCards(order).catch((error: unknown) => (refused = problemOf(error)));
   const page: OrderPage = { ondone: ticketsChanged, onproblem: (now) => (refused = now), onstale: load };
   /** The order is read again, because somebody may have been admitted since the page was opened. */
@@ -222,7 +230,7 @@
 {:else if order}
   <Head title={order.buyer.name || tell('orders.desk')} window="{tell('order')} {order.booking_reference}" state={order.state} back={list}>
     {#snippet sub()}{#if order}<span class="vh">{tell('orders.number')}</span> <strong class="num"><Exact text={order.booking_reference} /></strong> <State {order} {isOverdue} />{/if} {#each subscriptions as { id: subscription, name }, i (subscription)}{i ? ' · ' : ''}<a href="/admin/subscription/{subscription}">{name}</a>{/each}{#each order ? singlePerformances(order) : [] as { showtime, title, starts_at: starts, zone: local }, i (showtime)}{i || subscriptions.length ? ' · ' : ''}<a href="/admin/house/{showtime}">{title}</a>, <Exact text={dateTime(starts, local)} />{/each}{/snippet}
-    {#if !picked.length && valid.some((ticket) => ticket.season_ticket) && may('sell')}<button class="button" type="button" onclick={printCards}>{word('order.print.cards', { n: order.season_tickets?.length ?? 0 })}</button>{/if}
+    {#if !picked.length && valid.some((ticket) => ticket.season_ticket) && may('sell')}<button class="button" type="button" onclick={printCards}>{word(subscriptions.every(({ isPass }) => isPass) ? 'order.print.passes' : 'order.print.cards', { n: order.season_tickets?.length ?? 0 })}</button>{/if}
     {#if valid.length && may('sell')}<AddExtras {order} {performanceOf} />{/if}
     {#if toPrint.length && may('sell')}<button class="button" type="button" onclick={() => (asks = 'print')}>{word('reprint.do', { n: toPrint.length })}</button>{/if}
   </Head>
@@ -267,12 +275,12 @@
               </div>
             {/if}
           </header>
-          <Tickets {order} bands={withSeasonTypes(tiers, order)} bind:chosen />
+          <Tickets {order} bands={withSeasonTypes(tiers, order)} bind:chosen onundo={(ticket) => (undoing = ticket)} />
           {#if selectable.length && may('sell')}
             <footer class="row">
               <span class="small dim">{chosen.length ? word('order.selected', { n: chosen.length }) : word('order.select')}</span>
               <div class="row push">
-                <button class="button" type="button" disabled={busy || picked.some(isOnResale) || new Set(picked.map((ticket) => ticket.showtime)).size !== 1} onclick={() => { done = ''; moving = true; }}>{tell('reseat')}</button>
+                {#if selectable.some(({ showtime }) => !showtimes[showtime]?.unnumbered)}<button class="button" type="button" disabled={busy || picked.some(isOnResale) || new Set(picked.map((ticket) => ticket.showtime)).size !== 1} onclick={() => { done = ''; moving = true; }}>{tell('reseat')}</button>{/if}
                 <button class="button" type="button" disabled={busy || picked.length !== 1 || !picked.every(isTransferable)} onclick={() => ([done, asks] = ['', 'holder'])}>{word('order.transfer')}</button>
                 {#if picked.some(isOnResale) || !(picked.some(isCalledOff) || selectable.every(isCalledOff))}<Resale {order} {picked} {page} />{/if}
                 <button class="button stop" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button>
@@ -296,7 +304,7 @@
       {/if}
       {#if showsLines(order)}{#await import('./OrderLinesCard.svelte') then { default: Lines }}<Lines {order} {performanceOf} onrefunded={(text) => { done = text; void afterRefund(); }} />{/await}{/if}
       {#if hasOnlyLines(order) && order.state === 'pending' && may('sell')}<p><button class="button" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>{/if}
-      {#if order.asked?.length && order.tickets.length}<fieldset class="slip" disabled={!may('sell')}><Answered title={tell('order.answers')} {order} onsaved={(now) => (order = now)} /></fieldset>{/if}
+      {#if order.asked?.length && order.tickets.length}<fieldset class="slip" disabled={!may('sell')}><Answered title={order.asked.some(({ question }) => question.kind === 'name') ? word('order.names') : tell('order.answers')} {order} onsaved={(now) => (order = now)} /></fieldset>{/if}
       <div class="cols even">
         <section class="slip">
           <Payments {order} oncorrected={() => { done = word('owed.corrected'); void load(); }} />
@@ -331,7 +339,9 @@
     </aside>
   </div>
   {/if}
-  {#if payingOut}
+  {#if undoing}
+    <UndoAdmission about={[undoing.holder?.name ?? undoing.name, labelOf(undoing.id), undoing.number]} run={undo} onno={() => (undoing = undefined)} />
+  {:else if payingOut}
     <PayOut {order} refund={payingOut} ondone={(now) => settled(now, word('owed.payout.done'))} onno={() => (payingOut = undefined)} />
   {:else if asks === 'payment'}
     <RecordPayment order={id} unpaid={order.unpaid?.amount ? order.unpaid : chargebackOwed(order)} hasBank={!!due} ondone={(now) => settled(now, word('owed.record.done'))} onno={() => (asks = undefined)} />

@@ -29,16 +29,17 @@
     type Ticket,
     UNGROUPED_MAX,
   } from '$admin/shared/orders/ticket-groups';
-  import { t } from 'texts:admin-orders';
+  import { t } from 'texts:admin+admin-orders';
 
-  type Props = { order: Schemas['Order']; bands: Bands; chosen: string[] };
-  let { order, bands, chosen = $bindable() }: Props = $props();
+  type Props = { order: Schemas['Order']; bands: Bands; chosen: string[]; onundo: (ticket: Ticket) => void };
+  let { order, bands, chosen = $bindable(), onundo }: Props = $props();
   const unfolded = new SvelteSet<string>();
   let showsExchanged = $state(false);
   const exchanged = $derived(order.tickets.filter((ticket) => ticket.exchanged));
   const shown = $derived([...currentTickets(order), ...(showsExchanged ? exchanged : [])]);
   const performances = $derived(groupBy(shown, ({ showtime }) => showtime));
   const isSeason = $derived(!!order.season_tickets?.length && shown.length > UNGROUPED_MAX);
+  const hasSeats = $derived(shown.some(({ seat }) => seat));
   const EVENINGS_SHOWN = 8;
   let showsAllEvenings = $state(false);
   const evenings = $derived.by(() => {
@@ -133,6 +134,16 @@
         <Filled text={t('order.left')} time={time(first.left_at, itemOf(first)?.zone ?? 'UTC')} />
       </span>
     {:else}<span class="dim">{t('order.admitted.not')}</span>{/if}
+    {#if group.length === 1 && valid.length && (first.inside_since ?? first.left_at) && may('sell')}
+      <button
+        class="button quiet"
+        type="button"
+        aria-label="{t('door.undo')}: {first.number}"
+        onclick={() => onundo(first)}
+      >
+        {t('door.undo.short')}
+      </button>
+    {/if}
   </td>
   <td class="n"><Exact text={money({ ...order.total, amount })} /></td>
 {/snippet}
@@ -140,10 +151,14 @@
 {#snippet singles(tickets: Ticket[], depth: number)}
   {#each tickets as ticket (ticket.id)}
     <tr data-ticket={ticket.id}>
-      {@render tick([ticket], describe(ticket.label, ticket))}
+      {@render tick(
+        [ticket],
+        describe([ticket.holder?.name ?? ticket.name, ticket.label].filter(Boolean).join(' · '), ticket),
+      )}
       <th scope="row" style:--depth={depth}>
         <Exact text={ticket.label} /> <span class="small dim number"><Exact text={ticket.number} /></span>
-        {#if ticket.holder}<div class="small dim holder">{t('order.holder', { name: ticket.holder.name })}</div>{/if}
+        {#if ticket.holder}<div class="small dim holder">{t('order.holder', { name: ticket.holder.name })}</div>
+        {:else if ticket.name}<div class="small holder" data-holder><Exact text={ticket.name} /></div>{/if}
       </th>
       {@render facts([ticket])}
     </tr>
@@ -217,7 +232,7 @@
     <thead>
       <tr>
         {@render tick(order.tickets, t('order.select_all'))}
-        <th scope="col">{t(isSeason ? 'order.evening' : 'order.seats')}</th>
+        <th scope="col">{t(!hasSeats ? 'order.tickets' : isSeason ? 'order.evening' : 'order.seats')}</th>
         <th scope="col"><span class:vh={isSeason && !unfolded.size}>{t('order.band')}</span></th>
         <th scope="col"><span class:vh={isSeason && !unfolded.size}>{t('order.type')}</span></th>
         <th scope="col">{t('order.admission')}</th>
@@ -277,7 +292,7 @@
   .performance {
     background: var(--soft);
   }
-  button {
+  th button {
     min-block-size: var(--item);
     padding: 0;
     border: 0;

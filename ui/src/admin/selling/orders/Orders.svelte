@@ -39,7 +39,7 @@
   let wanted: Filters = $state({ ...NOTHING });
   let typing: ReturnType<typeof setTimeout> | undefined;
   let showsMore = $state(false);
-  let asked: Filters = NOTHING;
+  let asked: Filters = $state.raw(NOTHING);
   const [list, saving] = [new Paged<Schemas['Order']>(), new Work()];
   list.fillsPages = true;
   const tab = $derived(TABS.find((one) => one === new URLSearchParams(here.query).get('view')) ?? 'all');
@@ -111,7 +111,7 @@
   {#if !list.items.length && !list.next}<p class="dim">{tab === 'all' ? tell('orders.none') : word(`orders.tab.${tab}.none`)}</p>
   {:else}
     {#if tab === 'all' && may('finance')}<p class="row"><span class="small dim">{tell('orders.newest')}</span><button class="button quiet small" type="button" disabled={saving.busy} onclick={() => saveAll('order')}>{tell('orders.table')}</button><button class="button quiet small" type="button" disabled={saving.busy} onclick={() => saveAll('ticket')}>{tell('orders.table.tickets')}</button>{#await hasLines then has}{#if has}<button class="button quiet small" type="button" disabled={saving.busy} onclick={() => saveAll('line')}>{word('orders.table.lines')}</button>{/if}{/await}</p>{/if}
-    <div class="stacked" role="presentation" onclick={openRow}><Table orders={list.items} owed={OWED[tab]} /></div>
+    <div class="stacked" role="presentation" onclick={openRow}><Table orders={list.items} searched={asked.buyer} owed={OWED[tab]} /></div>
     {#if list.next}<p class="next"><button class="button" type="button" aria-disabled={list.isFilling} onclick={() => list.isFilling || list.more()}>{list.isFilling ? tell('orders.searching') : say('more')}</button></p>{/if}
   {/if}
 {:else}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>{/if}

@@ -12,9 +12,10 @@
   import { singlePerformances, subscriptionsOf, withSeasonSeatsOnce } from '$admin/shared/orders/ticket-groups';
   import { awaitsTransfer } from '$admin/shared/orders/owed';
   import State from '$admin/shared/orders/State.svelte';
+  import { holdersLike } from './owners';
   import { word } from 'texts:admin-orders';
 
-  let { orders, owed }: { orders: Schemas['Order'][]; owed?: { name: string; of: (order: Schemas['Order']) => Money } | undefined } = $props();
+  let { orders, searched = '', owed }: { orders: Schemas['Order'][]; searched?: string; owed?: { name: string; of: (order: Schemas['Order']) => Money } | undefined } = $props();
   const playedOn = (at: string, local: string) => (isThisYear(at, local) ? dayShort(at, local) : dateOnly(at, local));
 </script>
 
@@ -24,8 +25,8 @@
     <tbody>
       {#each orders as order (order.id)}
         <tr data-order={order.id}><td class="num when"><a href="/admin/order/{order.id}">{date(order.placed_at, houseZone, { dateStyle: 'short', timeStyle: 'short' })}</a><br /><span class="small dim"><Exact text={order.booking_reference} /></span></td>
-          <td>{#if order.buyer.name}{order.buyer.name}{:else if order.payments[0]?.method === 'box_office'}<span class="dim">{tell('orders.desk')}</span>{/if}{#if order.buyer.email}<br /><span class="small dim">{order.buyer.email}</span>{/if}</td>
-          <td class="whole">{#if order.gift}{word('order.gift')}{:else if hasOnlyLines(order)}{linesOf(order).map(lineName).join(' · ')}{/if}{#each subscriptionsOf(order) as { id, name } (id)}<div>{name}<br /><span class="small dim">{word('order.subscription')}</span></div>{/each}{#each singlePerformances(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{playedOn(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
+          <td>{#if order.buyer.name}{order.buyer.name}{:else if order.payments[0]?.method === 'box_office'}<span class="dim">{tell('orders.desk')}</span>{/if}{#if order.buyer.email}<br /><span class="small dim">{order.buyer.email}</span>{/if}{#each holdersLike(order, searched).slice(0, 3) as name (name)}<div class="small">{word('order.for', { name })}</div>{/each}</td>
+          <td class="whole">{#if order.gift}{word('order.gift')}{:else if hasOnlyLines(order)}{linesOf(order).map(lineName).join(' · ')}{/if}{#each subscriptionsOf(order) as { id, name, isPass } (id)}<div>{name}<br /><span class="small dim">{word(isPass ? 'order.pass' : 'order.subscription')}</span></div>{/each}{#each singlePerformances(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{playedOn(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
           <td class="whole"><Exact text={placesIn(withSeasonSeatsOnce(order))} /></td>
           <td><State {order} />
             {#if awaitsTransfer(order)}

@@ -1,11 +1,16 @@
 <!-- The membership schemes that a customer is in. -->
 <script lang="ts">
   import type { Customer } from './customer';
+  import { t } from 'texts:admin-customers';
 
   let { customer }: { customer: Pick<Customer, 'memberships'> } = $props();
 </script>
 
-{#each customer.memberships ?? [] as { scheme, name } (scheme)}<span class="tag ok" data-member>{name}</span>{/each}
+{#each customer.memberships ?? [] as { scheme, name, visits_left: n } (scheme)}
+  <span class="tag" class:ok={n !== 0} data-member>
+    {name}{typeof n === 'number' ? `: ${t('cus.visits_left', { n })}` : ''}
+  </span>
+{/each}
 
 <style>
   span {

@@ -2,6 +2,7 @@
 //! another date and take one payment for all of them.
 import { client, given, type Schemas } from '$lib/api/client';
 import { Skew } from '$lib/api/clock';
+import type { Answers } from '$domain/orders/questions';
 import type { Caller } from '$admin/shared/customers/caller';
 import type { WantedLine } from '$admin/shared/order-lines/wanted-lines';
 import type { Entered } from '$admin/shared/tenders/payment.svelte';
@@ -32,9 +33,10 @@ export const wholeSale: {
   /** Whether the sale began by opening a reservation, and the clerk has not asked to add to it. */
   isOnlyOpened: boolean;
   lines: WantedLine[];
+  answers: Answers;
   /** The payment as it was when the desk was left or reloaded. */
   payment?: Entered;
-} = $state({ terms: undefined, isOnlyOpened: false, lines: [] });
+} = $state({ terms: undefined, isOnlyOpened: false, lines: [], answers: {} });
 
 /** The desk that is on the screen has a hold which is not among the items. */
 export const openDesk: { release?: () => Promise<unknown> } = {};
@@ -51,7 +53,10 @@ export const saleItem = (showtime: string): SaleItem | undefined =>
 
 /** Extras count only while their performance is in the sale. */
 export const linesWith = (all: SaleItem[]): WantedLine[] =>
-  wholeSale.lines.filter((line) => line.kind !== 'extra' || all.some(({ showtime }) => showtime.id === line.showtime));
+  wholeSale.lines.filter((line) => line.kind !== 'extra' || all.flatMap(datesOf).includes(line.showtime));
+
+const datesOf = ({ hold, showtime }: SaleItem): string[] =>
+  hold.package?.dates.map((date) => date.showtime) ?? [showtime.id];
 
 /** Adds an item, or replaces the one for its performance. */
 export function keepItem(item: SaleItem): void {

@@ -3,7 +3,14 @@ import { CODE, GIFT, MESSAGE, mostOf, type Offer, readTyped, typedOf } from './l
 import { bodyOf, obstacleOf, totalOf } from './wanted-lines';
 
 const euros = (amount: number) => ({ amount, currency: 'EUR' });
-const extra = { description: '', closes_at: '', on_sale: true, one_per_ticket: false, variants: [] };
+const extra = {
+  description: '',
+  closes_at: '',
+  on_sale: true,
+  whole_event: false,
+  one_per_ticket: false,
+  variants: [],
+};
 const variants = [{ name: 'red' }, { name: 'sparkling', price: euros(850) }];
 const wine = { ...extra, id: 'wine', name: 'Wine', price: euros(650), variants, left: 3 };
 const book = { ...extra, id: 'book', name: 'Programme', price: euros(400), one_per_ticket: true };

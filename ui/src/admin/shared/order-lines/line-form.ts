@@ -34,6 +34,21 @@ export function keyOf(line: WantedLine): string {
   return line.kind === 'donation' ? line.id : GIFT;
 }
 
+/** Offers an extra for a whole event with only one of its performances: the one that it was `chosen` for, or the first. */
+export function oncePerEvent(all: (Performance & { event: string })[], chosen: WantedLine[] = []): Performance[] {
+  const homeOf = (event: string, extra: string) => {
+    const own = all.filter((one) => one.event === event && one.extras.some(({ id }) => id === extra));
+    const lines = chosen.flatMap((line) => (line.kind === 'extra' && line.id === extra ? line.showtime : []));
+    return own.find(({ id }) => lines.includes(id)) ?? own[0];
+  };
+  return all
+    .map((one) => ({
+      ...one,
+      extras: one.extras.filter(({ id, whole_event }) => !whole_event || homeOf(one.event, id) === one),
+    }))
+    .filter(({ extras }) => extras.length);
+}
+
 /** One for each variant. */
 export function rowsOf(showtime: string, { id, name, price, variants }: Schemas['OfferedExtra']): ExtraLine[] {
   const row = { kind: 'extra' as const, id, showtime, quantity: 0 };

@@ -61,8 +61,14 @@ export function singlePerformances(order: Schemas['Order']): Schemas['OrderItem'
   );
 }
 
-export const subscriptionsOf = ({ season_tickets = [] }: Schemas['Order']): { id: string; name: string }[] =>
-  groupBy(season_tickets, (seat) => seat.package).map(([seat]) => ({ id: seat.package, name: seat.package_name }));
+export const subscriptionsOf = ({
+  season_tickets = [],
+}: Schemas['Order']): { id: string; name: string; isPass: boolean }[] =>
+  groupBy(season_tickets, (seat) => seat.package).map(([seat]) => ({
+    id: seat.package,
+    name: seat.package_name,
+    isPass: !!seat.pass,
+  }));
 
 /** An order's current places in the shape of holds, with the seat of a season ticket only once. */
 export const withSeasonSeatsOnce = (order: Schemas['Order']) => [

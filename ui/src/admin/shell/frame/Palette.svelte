@@ -7,7 +7,7 @@
   import { contactLine, customerName, findCustomers } from '$admin/shared/customers/customer';
   import { today } from '$admin/kit/time/days';
   import { has } from '$admin/kit/fold';
-  import { nameOf } from '$admin/selling/orders/owners';
+  import { holdersLike, nameOf } from '$admin/selling/orders/owners';
   import { type Listed, programme } from '$admin/shared/showtimes/programme';
   import { may, organization, viewer } from '$admin/shared/session/session.svelte';
   import { settingsFor } from '$admin/shared/navigation/setting-list';
@@ -73,7 +73,7 @@
       const isReference = found?.items[0]?.booking_reference.replace('-', '') === who.toUpperCase().replace(/\W/g, '');
       const people = isReference ? [] : await finding;
       if (who === words.trim()) customers = people.map((one) => ({ href: `/admin/customer/${one.id}`, name: customerName(one), more: contactLine(one) }));
-      if (found && who === words.trim()) orders = found.items.map((order) => ({ href: `/admin/order/${order.id}`, name: nameOf(order), more: [order.booking_reference, order.buyer.email].filter((text) => text && text !== nameOf(order)).join(' · ') }));
+      if (found && who === words.trim()) orders = found.items.map((order) => ({ href: `/admin/order/${order.id}`, name: nameOf(order), more: [...holdersLike(order, who).slice(0, 2), order.booking_reference, order.buyer.email].filter((text) => text && text !== nameOf(order)).join(' · ') }));
     }, PAUSE_MS);
     return () => clearTimeout(timer);
   });
