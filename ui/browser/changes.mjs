@@ -221,7 +221,7 @@ async function seatingPlans(demo) {
   await open(`plan-move/${(await addPlan('Studio', 1, 'Benches')).id}`);
   await preview.getByText('0 of 420').waitFor();
   await row(ids[1], 'out').getByText('40 → 10').waitFor();
-  await row(ids[1], 'out').getByText('10 seats would have no price').waitFor();
+  await row(ids[1], 'out').getByText('10 places would have no price').waitFor();
   await row(ids[0], 'refused').getByText('Details').click();
   await row(ids[0], 'refused').getByRole('listitem').getByText('sold').waitFor();
   await checkViews(page, 'plan');

@@ -91,7 +91,7 @@ export const deskExchanges = (demo) => ({
     const { owner, event, sell } = await smallHouse(demo, 'Return Row');
     const order = await sell(['adult', 'adult'], 'cash', BUYER);
     const page = await clerk(demo, `/admin/event/${event}`, owner);
-    assert.ok(await page.getByLabel('Don’t resell returned seats for less').isChecked());
+    assert.ok(await page.getByLabel('Don’t resell returned tickets for less').isChecked());
     await look(page, 'event-resale');
 
     await page.goto(`${demo.url}/admin/order/${order.id}`);

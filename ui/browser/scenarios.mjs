@@ -85,6 +85,7 @@ const FILES = {
   'moving.mjs': 'moving',
   'lists.mjs': 'lists',
   'season.mjs': 'season',
+  'organiser.mjs': 'organiser',
   'door.mjs': 'door',
   'door-search.mjs': 'doorSearch',
   'attendees.mjs': 'attendees',

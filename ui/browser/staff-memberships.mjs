@@ -1,6 +1,6 @@
 // Memberships and presales for staff: setting them up, selling to members at the desk, and importing a list of them.
 import assert from 'node:assert/strict';
-import { button, clerk, hold, look, nav, printed, shows } from './clerk.mjs';
+import { button, clerk, hold, look, printed, shows } from './clerk.mjs';
 import { api } from './demo.mjs';
 import { venueDate } from './month.mjs';
 import { eventWithDates } from './programme.mjs';
@@ -40,7 +40,7 @@ export const staffMemberships = (demo) => ({
   'staff memberships: a member buys in the presale at their price, and the door shows their badge': async () => {
     const { page, call, open, event, run, ada } = await openHouse(demo, 'Gala');
     for (const id of run) await call('PATCH', `/showtimes/${id}`, { on_sale_from: GENERAL_SALE });
-    await nav(page, 'Customers', 'Memberships');
+    await open('memberships');
     await page.getByRole('link', { name: 'New scheme' }).click();
     await page.getByLabel('Name', { exact: true }).fill('Friends');
     await button(page, 'Save').click();

@@ -26,6 +26,7 @@ export const REPORT_RECIPIENTS_MAX = 10;
 export const TENDERS_MAX = 10;
 export const TICKET_TYPES_MAX = 20;
 export const VENUE_NOTE_CHARS_MAX = 1_000;
+export const VISITS_MAX = 10_000;
 export const VOUCHERS_PER_COMMAND_MAX = 1_000;
 export const VOUCHER_USES_MAX = 1_000_000;
 export const WISHES_MAX = 5;

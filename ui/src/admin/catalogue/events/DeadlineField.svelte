@@ -1,23 +1,29 @@
-<!-- A time before the performance, entered in days, hours or minutes. -->
+<!-- A time before the performance, or after its start if `minutes` is negative, entered in days, hours or minutes. -->
 <script lang="ts">
   import { t } from 'texts:admin-event';
 
-  let { minutes, onchange }: { minutes: number; onchange: (minutes: number) => void } = $props();
+  type Props = { minutes: number; label?: string; mayBeAfter?: boolean; onchange: (minutes: number) => void };
+  let { minutes, label, mayBeAfter, onchange }: Props = $props();
   const UNITS = [
     ['days', 1440],
     ['hours', 60],
     ['minutes', 1],
+    ['hours.after', -60],
+    ['minutes.after', -1],
   ] as const;
   const MINUTES_MAX = 1_000_000;
   let chosen: number | undefined = $state();
-  /** The unit that somebody chose, or the largest in which it is a whole number. */
+  /** The unit that somebody chose, or the largest in which it is a whole number. "0 days" would not say when. */
   const unit = $derived(
-    chosen && minutes % chosen === 0 ? chosen : (UNITS.find(([, one]) => minutes % one === 0)?.[1] ?? 1),
+    [chosen ?? (minutes ? 0 : 1), ...UNITS.map(([, one]) => one)].find(
+      (one) => one && minutes % one === 0 && minutes / one >= 0,
+    ) ?? 1,
   );
 
   function set(count: number, newUnit: number): void {
     chosen = newUnit;
-    onchange(Math.min(Math.max(Math.round(count) || 0, 0) * newUnit, MINUTES_MAX));
+    const size = Math.min(Math.max(Math.round(count) || 0, 0) * Math.abs(newUnit), MINUTES_MAX);
+    onchange(newUnit < 0 ? 0 - size : size);
   }
 </script>
 
@@ -28,7 +34,7 @@
     min="0"
     step="1"
     inputmode="numeric"
-    aria-label={t('event.refunds.until')}
+    aria-label={label ?? t('event.refunds.until')}
     value={minutes / unit}
     onchange={(event) => set(event.currentTarget.valueAsNumber, unit)}
   />
@@ -38,7 +44,9 @@
     value={unit}
     onchange={(event) => set(minutes / unit, Number(event.currentTarget.value))}
   >
-    {#each UNITS as [name, one] (one)}<option value={one}>{t(`event.refunds.${name}`)}</option>{/each}
+    {#each UNITS.filter(([, one]) => mayBeAfter || one > 0) as [name, one] (one)}<option value={one}>
+        {t(`event.refunds.${name}`)}
+      </option>{/each}
   </select>
 </div>
 

@@ -4,11 +4,12 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { time } from '$lib/i18n/format';
   import { Work } from '$lib/components/work.svelte';
-  import { go } from '$lib/navigation/router.svelte';
+  import { go, here } from '$lib/navigation/router.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
   import { houseZone } from '$admin/kit/time/days';
   import ExtrasOfEvent from '$admin/catalogue/extras/EventExtrasCard.svelte';
   import { addUsualExtras } from '$admin/catalogue/extras/event-extras';
+  import EventPassesCard from '$admin/catalogue/packages/EventPassesCard.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { repeat } from '$admin/kit/repeat.svelte';
@@ -113,7 +114,12 @@
       <Sale {editing} />
       <Exchanges {editing} />
       <Questions {editing} />
-      {#if editing.id}<ExtrasOfEvent event={editing.id} gotUsual={editing.gotUsualExtras} />{/if}
+      {#if editing.id}
+        <div class="stack" id="event-more" {@attach (cards) => void (here.hash === '#event-more' && cards.scrollIntoView())}>
+          <EventPassesCard event={editing.id} {dates} isPublished={editing.live} />
+          <ExtrasOfEvent event={editing.id} gotUsual={editing.gotUsualExtras} />
+        </div>
+      {/if}
       <Venues {dates} />
       {#if editing.id}<PromoterLink event={editing.id} />{/if}
     </div>
@@ -126,6 +132,7 @@
 <style>
   /* A link to a field shows its name as well, below the page's head. */
   .cols :global([id^='event-']) { scroll-margin-block-start: 2rem; }
+  .cols #event-more { scroll-margin-block-start: 6rem; }
   /* In one column the news come first. */
   @media (max-width: 61.99em) { .beside { display: contents; } .beside > :global(.news) { order: -1; } }
   @media (min-width: 62em) { .beside { position: sticky; inset-block-start: 4.5rem; } }

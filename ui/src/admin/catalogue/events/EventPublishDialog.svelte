@@ -1,4 +1,4 @@
-<!-- Publishes an event and puts its performances on sale in one step, from any of its tabs. -->
+<!-- Publishes events and puts their performances on sale in one step. -->
 <script lang="ts">
   import { type Snippet } from 'svelte';
   import { client, given, type Schemas } from '$lib/api/client';
@@ -17,7 +17,7 @@
   import { t } from 'texts:admin-event';
 
   type Props = {
-    event: Pick<Schemas['Event'], 'id' | 'visibility'>;
+    events: Pick<Schemas['Event'], 'id' | 'title' | 'visibility'>[];
     dates: Schemas['Showtime'][];
     edits: Edit[];
     pricesOf?: string;
@@ -28,32 +28,51 @@
     ondone: (changed: Row[]) => unknown;
     onclose: () => void;
   };
-  let { event, dates, edits, pricesOf, partSize, publish, children, ondone, onclose }: Props = $props();
+  let { events, dates, edits, pricesOf, partSize, publish, children, ondone, onclose }: Props = $props();
   const work = new Work();
   /** Set if the performances were changed but the event could not be published. */
   let unfinished: Row[] | undefined = $state.raw();
 
-  const params = $derived({ path: { event: event.id } });
+  const only = $derived(events.length === 1 ? events[0] : undefined);
+  const hasDateOf = (event: string, some: { id: string }[]) =>
+    dates.some((date) => date.event === event && some.some(({ id }) => id === date.id));
   // The server checks again when it publishes, so the page can do without this list.
-  const check = Query.of(() => given(client.GET('/api/v1/events/{event}/check', { params })));
-  const isFilled = ({ code, of }: Schemas['Gap']) =>
+  const check = Query.of(() => Promise.all(events.map(gapsOf)));
+  async function gapsOf({ id: event, title }: Props['events'][number]) {
+    const { missing } = await given(client.GET('/api/v1/events/{event}/check', { params: { path: { event } } }));
+    return missing.map((gap) => ({ ...gap, event, title }));
+  }
+  const isFilled = ({ code, of, event }: Schemas['Gap'] & { event: string }) =>
     code === 'on-sale'
-      ? edits.length > 0
+      ? hasDateOf(event, edits)
       : ['prices', 'unpriced'].includes(code) && edits.some(({ id, patch }) => id === of && patch.price_tiers);
-  const open = $derived(check.value?.missing.filter((gap) => !isFilled(gap)) ?? []);
+  const open = $derived(check.value?.flat().filter((gap) => !isFilled(gap)) ?? []);
   const untaxed = $derived(countUntaxed(dates, edits, Date.now()));
   const repriced = $derived(new Set(edits.filter(({ patch }) => patch.price_tiers).map(({ id }) => id)));
   const allExtras = Query.of(readExtras);
   const extras = $derived(allExtras.value?.filter(({ offered }) => offered) ?? []);
-  const ownExtras = $derived(extras.filter(({ events }) => events.includes(event.id)).map(({ name }) => name));
+  const ownExtras = $derived(extras.filter((one) => only && one.events.includes(only.id)).map(({ name }) => name));
   const blocking = $derived(open.filter((gap) => gap.blocks));
-  const names = (some: Schemas['Gap'][]) =>
-    list([...new Set(some.map((gap) => sayIf(`event.gap.${gap.code}`) ?? gap.detail))]);
+  const names = (some: typeof open) =>
+    list([
+      ...new Set(
+        some.map(
+          (gap) => (sayIf(`event.gap.${gap.code}`) ?? gap.detail) + (gap.blocks && !only ? ` (${gap.title})` : ''),
+        ),
+      ),
+    ]);
+
+  /** Of several events, one stays a draft if all its performances were left out. */
+  async function publishAll(changed: Row[]): Promise<void> {
+    for (const { id: event } of events.filter(({ id }) => only || hasDateOf(id, changed) || !hasDateOf(id, edits))) {
+      await given(
+        client.PATCH('/api/v1/events/{event}', { params: { path: { event } }, body: { state: 'published' } }),
+      );
+    }
+  }
 
   async function finish(changed: Row[]): Promise<void> {
-    await work.do(
-      publish ?? (() => given(client.PATCH('/api/v1/events/{event}', { params, body: { state: 'published' } }))),
-    );
+    await work.do(publish ?? (() => publishAll(changed)));
     if (work.problem) unfinished = changed;
     else await ondone(changed);
   }
@@ -72,11 +91,11 @@
   </Confirm>
 {:else}
   <ChangePreviewDialog
-    title={t('event.publish.do')}
+    title={only ? t('event.publish.do') : t('event.publish.n', { n: events.length })}
     {edits}
     {pricesOf}
     {partSize}
-    action={() => t('event.publish.do')}
+    action={() => t(only ? 'event.publish.do' : 'event.publish')}
     mayBeEmpty
     isBlocked={blocking.length > 0}
     ondone={finish}
@@ -84,12 +103,14 @@
     {onclose}
   >
     <p>
-      {t(`event.publish.${event.visibility ?? 'public'}`)}
+      {only?.visibility
+        ? t(`event.publish.${only.visibility}`)
+        : t('event.publish.several', { names: list(events.map(({ title }) => title)) })}
       {edits.some(({ patch }) => patch.state) ? t('event.publish.drafts') : ''}
     </p>
     {#if blocking.length}<p class="note bad">{t('event.publish.needs', { names: names(blocking) })}</p>
     {:else if open.length}<p class="dim">{t('event.publish.advice', { names: names(open) })}</p>{/if}
-    {#if extras.length}
+    {#if only && extras.length}
       <p data-extras>
         {ownExtras.length ? t('event.publish.extras', { names: list(ownExtras) }) : t('event.publish.no_extras')}
       </p>

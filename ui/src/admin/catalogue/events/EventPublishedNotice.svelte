@@ -25,4 +25,5 @@
     {:else}{t('event.publish.none')}{/if}
   </p>
   <a class="button" href="/e/{event}" target="_blank">{t('event.see')}</a>
+  <a class="button" href="/admin/event/{event}#event-more">{t('event.published.more')}</a>
 </div>

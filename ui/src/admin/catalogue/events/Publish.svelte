@@ -122,7 +122,7 @@
     {:else if editing.id && gaps}<button class="button stop wide" type="button" onclick={() => (asks = 'delete')}>{word('event.delete')}</button>{/if}
   </div>
 </section>
-{#if publishing}<Publishing event={{ id: editing.id, visibility: editing.fields.visibility }} {dates} edits={publishing} {publish} ondone={() => (publishing = undefined)} onclose={() => (publishing = undefined)} />{/if}
+{#if publishing}<Publishing events={[{ id: editing.id, title: editing.fields.title, visibility: editing.fields.visibility }]} {dates} edits={publishing} {publish} ondone={() => (publishing = undefined)} onclose={() => (publishing = undefined)} />{/if}
 {#if asks}
   {@const title = editing.fields.title}
   {@const n = asks === 'discard' ? editing.changes.length : sold.length}

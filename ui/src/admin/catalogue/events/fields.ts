@@ -3,7 +3,8 @@ import type { Schemas } from '$lib/api/client';
 import { LANGUAGES } from '$lib/i18n/words.svelte';
 import { BUYER_EXCHANGES_MAX } from '$admin/kit/limits';
 
-export type Question = Required<Schemas['Question']>;
+type Deadline = 'until_minutes_before_start';
+export type Question = Required<Omit<Schemas['Question'], Deadline>> & Pick<Schemas['Question'], Deadline>;
 export type Picture = Schemas['EventImage'];
 export type Fields = Required<Omit<Schemas['EventBody'], 'state' | 'questions' | 'images'>> & { questions: Question[]; images: Picture[] };
 export type Field = keyof Fields;
@@ -13,7 +14,9 @@ export const FIELDS = Object.keys(EMPTY) as Field[];
 /** What pages keep in view of a picture if nobody says. */
 export const MIDDLE: Schemas['Focus'] = { x: 50, y: 50 };
 
-const asked = (question: Schemas['Question']): Question => ({ id: question.id, text: question.text, kind: question.kind ?? 'text', choices: question.choices ?? [], required: question.required ?? false, per: question.per ?? 'order' });
+/** Only the question for a name has one. */
+const deadlineOf = ({ kind, until_minutes_before_start: minutes }: Schemas['Question']) => kind === 'name' && { until_minutes_before_start: minutes ?? 0 };
+const asked = (question: Schemas['Question']): Question => ({ id: question.id, text: question.text, kind: question.kind ?? 'text', choices: question.choices ?? [], required: question.required ?? false, per: question.per ?? 'order', ...deadlineOf(question) });
 
 /** The fields of an event as the server has it. */
 export function fieldsOf(event: Schemas['EventBody']): Fields {
@@ -38,7 +41,7 @@ const CLEAN: { [F in Field]?: (value: Fields[F]) => unknown } = {
   refunds: (rule) => rule && { until_minutes_before_start: rule.until_minutes_before_start, keep_fees: !!rule.keep_fees },
   exchanges: (rule) => rule && { until_minutes_before_start: rule.until_minutes_before_start, any_event: !!rule.any_event, max: rule.max, free: rule.free ?? 0, fee: rule.fee ?? 0, lower_price: rule.lower_price },
   // A question without a word is one that was only begun. Choices differ by their letters' case as well.
-  questions: (all) => all.filter((one) => one.text.trim() || one.choices.some((choice) => choice.trim())).map(({ id, text, kind, choices, required, per }) => ({ id, text: text.trim(), kind, choices: kind === 'choice' ? [...new Set(choices.map((choice) => choice.trim()).filter(Boolean))] : [], required, per })),
+  questions: (all) => all.filter((one) => one.text.trim() || one.choices.some((choice) => choice.trim())).map((one) => asked({ ...one, text: one.text.trim(), choices: one.kind === 'choice' ? [...new Set(one.choices.map((choice) => choice.trim()).filter(Boolean))] : [] })),
   images: (all) => all.map(({ image, alt, focus }) => ({ image, alt: (alt ?? '').trim(), focus: { x: focus?.x ?? MIDDLE.x, y: focus?.y ?? MIDDLE.y } })),
 };
 export const clean = <F extends Field>(field: F, value: Fields[F]): Fields[F] => (CLEAN[field] ? CLEAN[field](value) : value) as Fields[F];

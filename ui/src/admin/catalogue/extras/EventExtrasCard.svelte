@@ -1,4 +1,4 @@
-<!-- On an event's page: the extras that it is offered with. A house without extras sees nothing. -->
+<!-- On an event's page: the extras that it is offered with. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Schemas } from '$lib/api/client';
@@ -21,32 +21,32 @@
   onMount(() => change(async () => (hasUsual = await gotUsual)));
 </script>
 
-{#if extras.length}
-  <section class="card" data-event-extras>
-    <header>
-      <h2>{t('setup.extras')}</h2>
-      <a class="button quiet push" href="/admin/extras">{t('setup.extras.all')}</a>
-      <a class="button" href="/admin/extras/new?event={event}">{t('setup.extra.new')}</a>
-    </header>
-    <div class="in">
-      <p class="small dim" role="status">{t(hasUsual ? 'setup.extras.usual' : 'setup.extras.tick')}</p>
-      {#key work.problem}
-        {#each extras.filter(({ events, offered }) => offered || events.includes(event)) as extra (extra.id)}
-          <label class="check">
-            <input
-              type="checkbox"
-              checked={extra.events.includes(event)}
-              onchange={({ currentTarget: { checked } }) => change(() => offerWith(extra.id, event, checked))}
-            />
-            {extra.name}
-            {#if !extra.offered}<span class="tag">{t('setup.extra.off')}</span>{/if}
-          </label>
-        {/each}
-      {/key}
-      {#if work.problem}<Refusal problem={work.problem} />{/if}
-    </div>
-  </section>
-{/if}
+<section class="card" data-event-extras>
+  <header>
+    <h2>{t('setup.extras')}</h2>
+    {#if extras.length}<a class="button quiet push" href="/admin/extras">{t('setup.extras.all')}</a>{/if}
+    <a class="button" class:push={!extras.length} href="/admin/extras/new?event={event}">{t('setup.extra.new')}</a>
+  </header>
+  <div class="in">
+    <p class="small dim" role="status">
+      {t(hasUsual ? 'setup.extras.usual' : extras.length ? 'setup.extras.tick' : 'setup.extras.none.more')}
+    </p>
+    {#key work.problem}
+      {#each extras.filter(({ events, offered }) => offered || events.includes(event)) as extra (extra.id)}
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={extra.events.includes(event)}
+            onchange={({ currentTarget: { checked } }) => change(() => offerWith(extra.id, event, checked))}
+          />
+          {extra.name}
+          {#if !extra.offered}<span class="tag">{t('setup.extra.off')}</span>{/if}
+        </label>
+      {/each}
+    {/key}
+    {#if work.problem}<Refusal problem={work.problem} />{/if}
+  </div>
+</section>
 
 <style>
   label {

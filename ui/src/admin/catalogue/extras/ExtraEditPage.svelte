@@ -22,6 +22,8 @@
 
   let { id }: { id: string } = $props();
   const isNew = $derived(id === 'new');
+  /** The event from whose page staff came, and to which they go back. */
+  const event = new URLSearchParams(here.query).get('event');
   const params = $derived({ path: { extra: id } });
   const [work, once, catalogue] = [new Work(), new Once(), new Catalogue()];
   let draft: Draft | undefined = $state();
@@ -33,7 +35,7 @@
   const wrong = (fault: Fault, key: Parameters<typeof t>[0]) => (faults.includes(fault) ? t(key) : '');
 
   async function read(): Promise<Draft> {
-    if (isNew) return emptyDraft(await houseCurrency(), new URLSearchParams(here.query).getAll('event'));
+    if (isNew) return emptyDraft(await houseCurrency(), event ? [event] : []);
     const asked = client.GET('/api/v1/extras/{extra}', { params });
     const extra = await given(asked);
     [savedName, version] = [extra.name, (await asked).response.headers.get('etag') ?? ''];
@@ -51,8 +53,8 @@
     await tick();
     form?.querySelector<HTMLElement>('.variant:last-of-type input')?.focus();
   }
-  async function save(event: SubmitEvent): Promise<void> {
-    event.preventDefault();
+  async function save(submit: SubmitEvent): Promise<void> {
+    submit.preventDefault();
     if (!draft || work.busy) return;
     showsFaults = true;
     await tick();
@@ -61,7 +63,7 @@
     await work.do(async () => {
       if (isNew) await once.send((headers) => given(client.POST('/api/v1/extras', { headers, body })));
       else await given(client.PATCH('/api/v1/extras/{extra}', { params, headers: { 'if-match': version }, body }));
-      go('/admin/extras');
+      go(event ? `/admin/event/${event}#event-more` : '/admin/extras');
     });
   }
 </script>
@@ -147,9 +149,13 @@
       </section>
       <section class="slip stack">
         <h2>{t('setup.extra.sale')}</h2>
+        <div>
+          <label class="check"><input type="checkbox" bind:checked={draft.isForEvent} />{t('setup.extra.whole')}</label>
+          <p class="small dim">{t('setup.extra.whole.hint')}</p>
+        </div>
         <div class="fields">
           <Field
-            label={t('setup.extra.stock')}
+            label={t(draft.isForEvent ? 'setup.extra.stock.event' : 'setup.extra.stock')}
             inputmode="numeric"
             hint={t('setup.extra.stock.hint')}
             wrong={wrong('stock', 'setup.whole')}

@@ -29,7 +29,7 @@
           columns={[
             t('setup.name'),
             t('setup.extra.events'),
-            { name: t('setup.extra.stock'), class: 'n' },
+            { name: t('setup.extra.stock.any'), class: 'n' },
             { name: t('setup.extra.price'), class: 'n' },
           ]}
           rows={extras}
@@ -47,7 +47,13 @@
                 {#if extra.events.length}{t('setup.extra.events.count', { n: extra.events.length })}
                 {:else}<span class="tag warn">{t('setup.extra.events.none')}</span>{/if}
               </td>
-              <td class="n" data-name={t('setup.extra.stock')}>{extra.stock ?? t('setup.extra.unlimited')}</td>
+              <td class="n" data-name={t('setup.extra.stock.any')}>
+                {typeof extra.stock === 'number'
+                  ? t(extra.whole_event ? 'setup.extra.stock.per_event' : 'setup.extra.stock.per_date', {
+                      n: extra.stock,
+                    })
+                  : t('setup.extra.unlimited')}
+              </td>
               <td class="n">
                 <Exact text={priceOf(extra)} />
                 {#if isUnratedExtra(extra)}<div><span class="tag warn">{t('setup.extra.vat.none')}</span></div>{/if}

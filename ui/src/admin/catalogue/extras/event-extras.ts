@@ -24,7 +24,8 @@ async function currentEvents(except: string): Promise<string[]> {
 
 /** A copy gets the extras of its `original`. Returns whether there were any. */
 export async function addUsualExtras(event: string, original?: string): Promise<boolean> {
-  const extras = await readExtras();
+  // A festival's camping is no usual extra of the next event.
+  const extras = (await readExtras()).filter(({ whole_event }) => original || !whole_event);
   if (!extras.length) return false;
   const usual = usualAmong(extras, original ? [original] : await currentEvents(event));
   await Promise.all(usual.map(({ id }) => offerWith(id, event, true)));

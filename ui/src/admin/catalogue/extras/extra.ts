@@ -17,6 +17,7 @@ export type Draft = {
   stock: string;
   closes: string;
   isOnePerTicket: boolean;
+  isForEvent: boolean;
   events: string[];
   isOffered: boolean;
 };
@@ -36,6 +37,7 @@ export const draftOf = (extra: Schemas['NewExtra']): Draft => ({
   stock: String(extra.stock ?? ''),
   closes: String(extra.closes_minutes_before || ''),
   isOnePerTicket: !!extra.one_per_ticket,
+  isForEvent: !!extra.whole_event,
   events: [...extra.events],
   isOffered: extra.offered ?? true,
 });
@@ -82,6 +84,7 @@ export function readDraft(draft: Draft): { body: Schemas['NewExtra']; faults: Fa
     stock: optional('stock', draft.stock, wholeOf(draft.stock, EXTRA_STOCK_MAX)),
     closes_minutes_before: optional('closes', draft.closes, wholeOf(draft.closes, MINUTES_MAX)) ?? 0,
     one_per_ticket: draft.isOnePerTicket,
+    whole_event: draft.isForEvent,
     events: draft.events,
     offered: draft.isOffered,
   };

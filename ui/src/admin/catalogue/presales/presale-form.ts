@@ -16,10 +16,16 @@ export function whoOf(presale: Omit<Presale, 'from'>): string {
   return `${kind}:${presale[kind]}`;
 }
 
-function presaleOf(who: string, from: string): Presale {
+export function groupOf(who: string): Omit<Presale, 'from'> {
   const [kind = '', id] = who.split(':');
-  return { [kind]: id, from };
+  return { [kind]: id };
 }
+
+const presaleOf = (who: string, from: string): Presale => ({ ...groupOf(who), from });
+
+/** The groups that all of these performances are only for. */
+export const sharedHolders = ([first, ...others]: Pick<Schemas['Showtime'], 'only_for'>[]): string[] =>
+  (first?.only_for ?? []).map(whoOf).filter((who) => others.every((one) => one.only_for?.map(whoOf).includes(who)));
 
 const own = ({ presales }: Sold, who: string) => presales?.find((one) => whoOf(one) === who);
 

@@ -8,7 +8,7 @@ import { type Kind, type Presale, whoOf } from './presale-form';
 
 const [PAGE, PAGES_MAX] = [100, 10];
 
-export type Group = { kind: Kind; who: string; name: string };
+export type Group = { kind: Kind | 'pass'; who: string; name: string };
 
 function unlessGone(error: unknown): undefined {
   if (problemOf(error).status !== 404) throw error;
@@ -37,20 +37,27 @@ async function readNewestCodes(): Promise<Schemas['Voucher'][]> {
   return codes;
 }
 
+export async function readHolders(): Promise<Group[]> {
+  const [schemes, packages] = await Promise.all([readSchemes(), readSubscriptions()]);
+  return [
+    ...schemes.map(({ id, name }): Group => ({ kind: 'scheme', who: whoOf({ scheme: id }), name })),
+    ...packages.map(({ id, name, pass }): Group => ({
+      kind: pass ? 'pass' : 'package',
+      who: whoOf({ package: id }),
+      name,
+    })),
+  ];
+}
+
 /** Promo codes that are `chosen` are included however old they are. */
 export async function readGroups(chosen: string[]): Promise<Group[]> {
-  const [schemes, subscriptions, newest, named] = await Promise.all([
-    readSchemes(),
-    readSubscriptions(),
+  const [holders, newest, named] = await Promise.all([
+    readHolders(),
     readNewestCodes(),
     Promise.all(chosen.flatMap((who) => /^voucher:(.+)/.exec(who)?.[1] ?? []).map(readVoucher)),
   ]);
   const codes = [...named.flatMap((one) => one ?? []), ...newest];
-  return [
-    ...schemes.map(({ id, name }): Group => ({ kind: 'scheme', who: whoOf({ scheme: id }), name })),
-    ...subscriptions.map(({ id, name }): Group => ({ kind: 'package', who: whoOf({ package: id }), name })),
-    ...[...new Map(codes.map((one) => [one.id, one])).values()].map(groupOfCode),
-  ];
+  return [...holders, ...[...new Map(codes.map((one) => [one.id, one])).values()].map(groupOfCode)];
 }
 
 /** The server refuses a new presale for a promo code or a subscription that has been deleted. */

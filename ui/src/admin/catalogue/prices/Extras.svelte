@@ -6,7 +6,7 @@
   import { word } from 'texts:admin-prices';
 
   /** `fresh`: nothing has a price yet, so that these are looked for as well. */
-  let { sheet = $bindable(), faults, places, fresh, children }: { sheet: Sheet; faults: Fault[]; places: Map<string, number>; fresh: boolean; children?: Snippet } = $props();
+  let { sheet = $bindable(), faults, places, fresh, seated = false, children }: { seated?: boolean; sheet: Sheet; faults: Fault[]; places: Map<string, number>; fresh: boolean; children?: Snippet } = $props();
   const CURRENCIES = ['EUR', 'CHF', 'GBP', 'TRY', 'USD', 'CAD', 'AUD', 'CZK', 'DKK', 'HUF', 'JPY', 'NOK', 'PLN', 'SEK'];
 
   /** What is open stays so when its last fault is mended: somebody writes there. */
@@ -38,15 +38,15 @@
 {#snippet why(at: string)}{@const text = said(at)}{#if text}<span class="wrong">{text}</span>{/if}{/snippet}
 
 <svelte:document onfocusout={({ target }) => { const { id } = target as Element; if (faults.some(({ at }) => at === id)) queueMicrotask(() => visited.push(id)); }} />
-{#if sheet.groups.length}<details class="card"><summary>{word('prices.groups')}</summary>
+{#if sheet.groups.length}<details class="card"><summary>{word(seated ? 'prices.groups' : 'prices.groups.standing')}</summary>
   <div class="in stack">
-    <p class="small dim">{word('prices.groups.hint')}</p>
+    {#if seated}<p class="small dim">{word('prices.groups.hint')}</p>{/if}
     <div class="lines">
       {#each sheet.groups as group (group.id)}
         <fieldset class="line"><legend class="vh">{group.name}</legend>
           <label class="field"><span>{word('prices.group.fee.of', { name: group.name })}</span><input class="few" inputmode="decimal" id="{group.id}/fee" placeholder="0" aria-invalid={!!wrong(`${group.id}/fee`)} bind:value={group.fee} />{@render why(`${group.id}/fee`)}</label>
-          {#each group.categories as category (category)}
-            <label class="field"><span>{word('prices.category', { name: category, n: places.get(category) ?? 0 })}</span>
+          {#each seated || places.size > 1 ? group.categories : [] as category (category)}
+            <label class="field"><span>{word(seated ? 'prices.category' : 'prices.category.standing', { name: category, n: places.get(category) ?? 0 })}</span>
               <select value={group.id} onchange={(e) => (sheet = regrouped(sheet, category, e.currentTarget.value))}>{#each sheet.groups as other (other.id)}<option value={other.id}>{other.name}</option>{/each}{#if group.categories.length > 1}<option value="">{word('prices.category.own')}</option>{/if}</select></label>
           {/each}
         </fieldset>

@@ -4,15 +4,15 @@
   import { language } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { wallOf, momentOf } from '$admin/kit/time/wall';
-  import { type Fault, fullHouse, type Group, grown, ONLY, type Sheet, totals, widened } from './sheet';
+  import { type Fault, fullHouse, type Group, grown, ONLY, type Sheet, type Step, totals, widened } from './sheet';
   import { word } from 'texts:admin-prices';
 
-  /** `brush` is the price group that seats are painted with, if any; `known` are the categories of the plan; it is `seated` if there is anything to paint. */
-  type Props = { sheet: Sheet; brush: string; known: string[]; seated: boolean; faults: Fault[]; zone: string; seats: (group: Group) => number; onlit: (categories: string[]) => void };
-  let { sheet = $bindable(), brush = $bindable(), known, seated, faults, zone, seats, onlit }: Props = $props();
+  /** `brush` is the price group that seats are painted with, if any; `known` are the categories of the plan; it is `seated` if it has numbered seats; `shown` is the price that is edited: 0 for the usual one, or an early one. */
+  type Props = { sheet: Sheet; shown: number; brush: string; known: string[]; seated: boolean; mayPaint: boolean; faults: Fault[]; zone: string; seats: (group: Group) => number; onlit: (categories: string[]) => void };
+  let { sheet = $bindable(), shown = $bindable(), brush = $bindable(), known, seated, mayPaint, faults, zone, seats, onlit }: Props = $props();
 
-  /** Which price is edited: the usual one, or an early one. */
-  let phase = $state(0);
+  const step = $derived(sheet.early[shown - 1]);
+  const phase = $derived(step ? shown : 0);
   const number = (n: number) => new Intl.NumberFormat(language()).format(n);
   const sum = (amount: number) => money({ amount, currency: sheet.currency });
   const bad = (at: string) => faults.some((fault) => fault.at === at && !['none', 'end'].includes(fault.what));
@@ -38,29 +38,39 @@
     brush = sheet.groups.at(-1)?.id ?? '';
   };
   const addEarly = () => {
-    sheet.early = [...sheet.early, ''];
-    phase = sheet.early.length;
+    sheet.early = [...sheet.early, { until: '', tickets: '' }];
+    shown = sheet.early.length;
   };
   const dropEarly = () => {
     const gone = phase;
     for (const group of sheet.groups) for (const cells of Object.values(group.cells)) cells.splice(gone, 1);
-    [sheet.early, phase] = [sheet.early.filter((_, nth) => nth !== gone - 1), 0];
+    [sheet.early, shown] = [sheet.early.filter((_, nth) => nth !== gone - 1), 0];
   };
   const untilOf = (at: string) => (at ? date(at, zone, { day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' }) : '…');
+  function nameOf({ until, tickets }: Step, nth: number): string {
+    const n = Number(tickets);
+    const isLater = sheet.early.slice(0, nth).some((other) => other.tickets);
+    const amount = n > 0 && word(isLater ? 'prices.early.next' : 'prices.early.first', { n });
+    return [amount, (until || !amount) && word('prices.until', { time: untilOf(until) })].filter(Boolean).join(' · ');
+  }
 </script>
 
 <div class="phases row">
   {#if sheet.early.length}
-    <span class="either" role="group" aria-label={word('prices.which')}><button type="button" aria-pressed={phase === 0} onclick={() => (phase = 0)}>{word('prices.usual')}</button>{#each sheet.early as until, nth (nth)}<button type="button" aria-pressed={phase === nth + 1} onclick={() => (phase = nth + 1)}>{word('prices.until', { time: untilOf(until) })}</button>{/each}</span>
+    <span class="either" role="group" aria-label={word('prices.which')}><button type="button" aria-pressed={phase === 0} onclick={() => (shown = 0)}>{word('prices.usual')}</button>{#each sheet.early as one, nth (nth)}<button type="button" aria-pressed={phase === nth + 1} onclick={() => (shown = nth + 1)}>{nameOf(one, nth)}</button>{/each}</span>
   {/if}
-  {#if phase}
-    <label class="field early"><span>{word('prices.early.until')}</span><input type="datetime-local" id="early" aria-invalid={bad('early')} bind:value={() => wallOf(sheet.early[phase - 1] ?? '', zone), (wall) => (sheet.early[phase - 1] = momentOf(wall, zone))} /></label>
-    <button class="button quiet stop" type="button" onclick={dropEarly}>{word('prices.early.drop')}</button>
-  {:else if sheet.early.length < 10}
+  {#if sheet.early.length < 10}
     <button class="button quiet" type="button" onclick={addEarly}>{word('prices.early.add')}</button>
   {/if}
 </div>
-{#if phase}<p class="small dim in">{word('prices.early.hint')}</p>{/if}
+{#if step}
+  <div class="phases row ends">
+    <label class="field"><span>{word('prices.early.until')}</span><input type="datetime-local" id="early/{phase}/until" aria-invalid={bad(`early/${phase}/until`)} bind:value={() => wallOf(step.until, zone), (wall) => (step.until = momentOf(wall, zone))} /></label>
+    <label class="field"><span>{word('prices.early.tickets')}</span><input inputmode="numeric" autocomplete="off" size="8" id="early/{phase}/tickets" aria-invalid={bad(`early/${phase}/tickets`)} bind:value={() => step.tickets, (text) => (step.tickets = text.trim())} /></label>
+    <button class="button quiet stop" type="button" onclick={dropEarly}>{word('prices.early.drop')}</button>
+  </div>
+  <p class="small dim in">{word('prices.early.hint')}</p>
+{/if}
 <!-- svelte-ignore a11y_no_noninteractive_tabindex: whoever has a keyboard alone scrolls it -->
 <div class="table-scroll" tabindex="0" role="group" aria-label={word('prices')}>
   <table class="list-table">
@@ -68,18 +78,18 @@
       {#each sheet.columns as column, nth (column.id)}
         <th scope="col" class="n">{#if column.id === ONLY}{word('prices.price')}{:else}<span class="name"><input class="input" size={Math.min(18, Math.max(8, column.name.length))} id="column/{nth}/name" aria-label={word('prices.type.name', { nth: nth + 1 })} aria-invalid={bad(`column/${nth}/name`)} bind:value={column.name} />{#if sheet.columns.length > 1}<button class="drop" type="button" aria-label={word('prices.type.drop', { name: columnName(column) })} onclick={() => narrow(column.id)}>×</button>{/if}</span>{/if}</th>
       {/each}
-      <th scope="col" class="n">{word('prices.seats')}</th></tr></thead>
+      <th scope="col" class="n">{word(seated ? 'prices.seats' : 'prices.places')}</th></tr></thead>
     <tbody>
       {#each sheet.groups as group, nth (group.id)}
         <tr aria-current={brush === group.id ? 'true' : undefined} onfocusin={() => onlit(group.categories)} onfocusout={() => onlit([])} onpointerenter={() => onlit(group.categories)} onpointerleave={() => onlit([])} data-group={group.id}>
-          <td class="picks">{#if seated}<button class="pick" type="button" aria-pressed={brush === group.id} aria-label={word('prices.paint', { name: group.name })} title={word('prices.paint', { name: group.name })} onclick={() => (brush = brush === group.id ? '' : group.id)}><i class="swatch" data-tier={group.tint}></i></button>{#if nth < 9}<kbd aria-hidden="true">{nth + 1}</kbd>{/if}{:else}<i class="swatch" data-tier={group.tint}></i>{/if}</td>
+          <td class="picks">{#if mayPaint}<button class="pick" type="button" aria-pressed={brush === group.id} aria-label={word('prices.paint', { name: group.name })} title={word('prices.paint', { name: group.name })} onclick={() => (brush = brush === group.id ? '' : group.id)}><i class="swatch" data-tier={group.tint}></i></button>{#if nth < 9}<kbd aria-hidden="true">{nth + 1}</kbd>{/if}{:else}<i class="swatch" data-tier={group.tint}></i>{/if}</td>
           <th scope="row"><span class="called" data-text={group.name}><textarea class="input" rows="1" cols="1" maxlength="200" id="{group.id}/name" aria-label={word('prices.group.name')} aria-invalid={bad(`${group.id}/name`)} bind:value={() => group.name, (name) => (group.name = name.replaceAll('\n', ' '))} onkeydown={(e) => { if (e.key === 'Enter') e.preventDefault(); }}></textarea></span>{#if group.categories.join() !== group.name && known.includes(group.categories[0] ?? '')}<span class="small dim">{group.categories.join(', ')}</span>{/if}</th>
           {#each sheet.columns as column (column.id)}
             {@const at = `${group.id}/${column.id}/${phase}`}
             {@const total = totals(sheet, group, column.id, phase) ?? totals(sheet, group, column.id)}
             <td class="n"><input class="input amount" id={at} inputmode="decimal" autocomplete="off" aria-label="{group.name}, {columnName(column)}" aria-invalid={bad(at)} aria-describedby="{at}/total" placeholder={phase ? group.cells[column.id]?.[0] : undefined}
               value={group.cells[column.id]?.[phase] ?? ''} oninput={(e) => put(group, column.id, e.currentTarget.value)} />
-              <span class="total" id="{at}/total" data-total={total?.alone}>{#if bad(at)}<span class="bad">{word('prices.wrong.amount')}</span>{:else if total}<Exact text={sum(total.alone)} />{:else}–{/if}</span></td>
+              <span class="total" id="{at}/total" data-total={total?.alone}>{#if bad(at)}<span class="bad">{word(totals(sheet, group, column.id, phase) ? 'prices.wrong.step.short' : 'prices.wrong.amount')}</span>{:else if total}<Exact text={sum(total.alone)} />{:else}–{/if}</span></td>
           {/each}
           <td class="n">{number(seats(group))}</td>
         </tr>
@@ -88,21 +98,23 @@
         <tr><td></td><th scope="row">{word('prices.quota')}</th>
           {#each sheet.columns as column, nth (column.id)}<td class="n"><input class="input amount" id="column/{nth}/quota" inputmode="numeric" autocomplete="off" placeholder="–" aria-label="{word('prices.quota')}: {column.name}" aria-invalid={bad(`column/${nth}/quota`)} value={column.quota ?? ''} oninput={(e) => (column.quota = e.currentTarget.value.trim() || undefined)} /></td>{/each}<td></td></tr>
         <tr><td></td><th scope="row">{word('prices.hidden')}</th>
-          {#each sheet.columns as column (column.id)}<td class="n"><input type="checkbox" aria-label="{word('prices.hidden')}: {column.name}" checked={!!column.hidden} indeterminate={column.hidden === undefined && sheet.groups.some(({ was }) => was?.ticket_types?.some(({ id, hidden }) => hidden && id === column.id))} onchange={(e) => (column.hidden = e.currentTarget.checked)} /></td>{/each}<td></td></tr>
+          {#each sheet.columns as column (column.id)}<td class="n"><input type="checkbox" aria-label="{word('prices.hidden')}: {column.name}" disabled={column.desk} checked={!!column.hidden} indeterminate={column.hidden === undefined && sheet.groups.some(({ was }) => was?.ticket_types?.some(({ id, hidden }) => hidden && id === column.id))} onchange={(e) => (column.hidden = e.currentTarget.checked)} /></td>{/each}<td></td></tr>
+        <tr><td></td><th scope="row">{word('prices.desk')}</th>
+          {#each sheet.columns as column (column.id)}<td class="n"><input type="checkbox" aria-label="{word('prices.desk')}: {column.name}" checked={!!column.desk} indeterminate={column.desk === undefined && sheet.groups.some(({ was }) => was?.ticket_types?.some(({ id, desk_only }) => desk_only && id === column.id))} onchange={(e) => (column.desk = e.currentTarget.checked)} /></td>{/each}<td></td></tr>
         <tr><td></td><th scope="row">{word('prices.companion')}</th>
           {#each sheet.columns as column (column.id)}<td class="n"><input type="checkbox" aria-label="{word('prices.companion')}: {column.name}" checked={!!column.companion} indeterminate={column.companion === undefined && sheet.groups.some(({ was }) => was?.ticket_types?.some(({ id, companion }) => companion && id === column.id))} onchange={(e) => (column.companion = e.currentTarget.checked)} /></td>{/each}<td></td></tr>
       {/if}
     </tbody>
-    <tfoot><tr><td></td><th scope="row">{word('prices.full-house')}</th>{#each sheet.columns as column (column.id)}<td class="n" data-full={column.id}><Exact text={sum(fullHouse(sheet, column.id, seats, phase))} /></td>{/each}<td class="n">{number(sheet.groups.reduce((all, group) => all + seats(group), 0))}</td></tr></tfoot>
+    {#if !step?.tickets}<tfoot><tr><td></td><th scope="row">{word('prices.full-house')}</th>{#each sheet.columns as column (column.id)}<td class="n" data-full={column.id}><Exact text={sum(fullHouse(sheet, column.id, seats, phase))} /></td>{/each}<td class="n">{number(sheet.groups.reduce((all, group) => all + seats(group), 0))}</td></tr></tfoot>{/if}
   </table>
 </div>
-<p class="in row">{#if seated}<button class="button quiet" type="button" disabled={sheet.groups.length >= 50} onclick={grow}>{word('prices.group.add')}</button>{/if}<button class="button quiet" type="button" disabled={sheet.columns.length >= 20} onclick={widen}>{word('prices.type.add')}</button><span class="small dim">{word('prices.total.hint')} {sheet.columns[0]?.id === ONLY ? '' : word('prices.types.hint')} {sheet.columns.some(({ companion }) => companion) ? word('prices.companion.hint') : ''}</span></p>
+<p class="in row">{#if mayPaint}<button class="button quiet" type="button" disabled={sheet.groups.length >= 50} onclick={grow}>{word('prices.group.add')}</button>{/if}<button class="button quiet" type="button" disabled={sheet.columns.length >= 20} onclick={widen}>{word('prices.type.add')}</button><span class="small dim">{word('prices.total.hint')} {sheet.columns[0]?.id === ONLY ? '' : word('prices.types.hint')} {sheet.columns.some(({ companion }) => companion) ? word('prices.companion.hint') : ''}</span></p>
 
 <style>
   .phases { padding: var(--s2) var(--s4) 0; }
-  .early { display: flex; align-items: center; gap: var(--s2); }
-  .early > span { margin: 0; }
-  .early input { inline-size: auto; }
+  .either { flex-wrap: wrap; }
+  .ends { align-items: end; }
+  .ends input { inline-size: auto; }
   .in { margin: 0; padding: var(--s2) var(--s4); }
   .list-table { inline-size: 100%; }
   .list-table :is(td, th) { padding-inline: var(--s2); }

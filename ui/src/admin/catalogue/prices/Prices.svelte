@@ -1,7 +1,7 @@
 <!-- What tickets of an event cost: price groups on the plan in their colours, kinds of ticket, what buyers pay in the end, and for which
-     dates it holds. Tickets that are sold keep their price. -->
+     dates it holds. Tickets that are sold keep their price. Without an `id` it is for the dates in the address, of any events. -->
 <script lang="ts">
-  import { onDestroy, onMount } from 'svelte';
+  import { onDestroy, onMount, tick } from 'svelte';
   import '$domain/seat-map/seats.css';
   import { client, given, type Schemas } from '$lib/api/client';
   import { type Problem, problemOf } from '$lib/api/problem';
@@ -12,7 +12,7 @@
   import { type Edit, editOf, type Row, rowsForPlan } from '$admin/catalogue/showtime-changes/preview-rows';
   import { commonest } from '$admin/catalogue/showtimes/commonest';
   import { copyName } from '$admin/catalogue/showtimes/offered-plans';
-  import { datesOf, eventOf, events } from '$admin/catalogue/showtimes/reading';
+  import { datesOf, eventOf, events, listed } from '$admin/catalogue/showtimes/reading';
   import type { Showtime } from '$admin/catalogue/showtimes/series';
   import { draftsToSell } from '$admin/catalogue/showtimes/showtime-status';
   import Steps from '$admin/catalogue/showtimes/Steps.svelte';
@@ -31,7 +31,7 @@
   import Grid from './Grid.svelte';
   import { type Form, paint, type Painted, repainted, settled } from './painting';
   import Plan from './Plan.svelte';
-  import { faults as faultsOf, fitted, type Group, keyOf, pricesOf, type Sheet, sheetOf, takenOver } from './sheet';
+  import { type Fault, faults as faultsOf, fitted, type Group, keyOf, pricesOf, type Sheet, sheetOf, takenOver } from './sheet';
   import Targets from './Targets.svelte';
   import { word } from 'texts:admin-prices';
 
@@ -40,7 +40,10 @@
   const kept = `usher.prices.${id}`;
   type Kept = { sheet: Sheet; painted: [number, string][]; of: string; was: string };
 
-  let event: Schemas['Event'] | undefined = $state.raw();
+  const asked = new URLSearchParams(here.query).get('dates')?.split(',') ?? [];
+  let ownEvents: Schemas['Event'][] | undefined = $state.raw();
+  const event = $derived(id ? ownEvents?.[0] : undefined);
+  let phase = $state(0);
   let dates: Showtime[] = $state.raw([]);
   let geometry: Schemas['Geometry'] | undefined = $state.raw();
   let sheet: Sheet | undefined = $state();
@@ -93,7 +96,11 @@
   const painter = $derived(sheet?.groups.find((group) => group.id === brush));
   const hasPrice = $derived(!!sheet && pricesOf(sheet).price_tiers.length > 0);
   const differs = $derived(dirty || targets.some((one) => of && keyOf(one) !== keyOf(of)));
-  const live = $derived(event?.state === 'published');
+  const unpublished = $derived(ownEvents?.filter((one) => one.state !== 'published') ?? []);
+  const live = $derived(!!ownEvents && !unpublished.length);
+  const seated = $derived(!!geometry?.places.length);
+  /** Painted seats go into one event's own copy of the plan. */
+  const mayPaint = $derived(seated && !!id);
   const ownPlan = $derived(copyName(geometry?.name ?? '', event?.title ?? ''));
   const can = $derived(!busy && targets.length > 0 && !wrong && hasPrice);
   $effect(() => {
@@ -115,12 +122,17 @@
     sheet = sheetOf(withDefaults(one, defaults), geometry?.categories.map((category) => category.name) ?? []);
     was = JSON.stringify(sheet);
   }
+  async function read(): Promise<void> {
+    if (id) return void ([ownEvents, dates] = await Promise.all([Promise.all([eventOf(id)]), datesOf(id)]));
+    const [all, upcoming] = await Promise.all([events(), listed({ from: new Date().toISOString() })]);
+    dates = upcoming.filter((one) => asked.includes(one.id));
+    ownEvents = all.filter((one) => dates.some((date) => date.event === one.id));
+  }
   async function load(): Promise<void> {
     try {
-      [event, dates, defaults] = await Promise.all([eventOf(id), datesOf(id), readDefaults()]);
+      [defaults] = await Promise.all([readDefaults(), read()]);
       keepsDefaults = !dates.some(isPriced);
       problem = undefined;
-      const asked = new URLSearchParams(here.query).get('dates')?.split(',') ?? [];
       const before = stored<Kept | undefined>(kept, undefined, visit);
       const first = coming.find((one) => (asked.length ? asked.includes(one.id) : one.id === before?.of)) ?? usual();
       if (!first) return;
@@ -145,18 +157,18 @@
   onMount(load);
 
   async function applied(rows: Row[]): Promise<void> {
-    const [asked, ids] = [review, new Set(rows.map((row) => row.id))];
-    const priced = asked?.edits.find((edit) => edit.patch.price_tiers && ids.has(edit.id));
+    const [reviewed, ids] = [review, new Set(rows.map((row) => row.id))];
+    const priced = reviewed?.edits.find((edit) => edit.patch.price_tiers && ids.has(edit.id));
     if (priced) made = undefined;
     try {
-      [event, dates] = await Promise.all([eventOf(id), datesOf(id)]);
+      await read();
       const saved = dates.find((one) => one.id === priced?.id);
       if (saved) await show(saved);
       if (saved && sheet && offersDefaults && keepsDefaults) defaults = await saveDefaults(pricesOf(sheet));
     } catch (error) {
       problem = problemOf(error);
     }
-    [changed, published] = [rows, !!asked?.publishes && live];
+    [changed, published] = [rows, !!reviewed?.publishes && live];
     closeReview();
   }
   /** The preview needs the painted plan to exist. If no performance got it, it would only clutter the venue. */
@@ -212,7 +224,9 @@
       problem = problemOf(error);
     }
   }
-  const lead = (at: string) => {
+  const lead = async ({ at, phase: wanted = phase }: Fault) => {
+    phase = wanted;
+    await tick();
     const field = document.getElementById(at);
     field?.closest('details')?.setAttribute('open', '');
     field?.focus();
@@ -220,30 +234,30 @@
   const onkeydown = (e: KeyboardEvent) => {
     if (review) return;
     if (e.key === 'Escape') brush = '';
-    const group = /^[1-9]$/.test(e.key) && isLetter(e) && geometry?.places.length && sheet?.groups[Number(e.key) - 1];
+    const group = /^[1-9]$/.test(e.key) && isLetter(e) && mayPaint && sheet?.groups[Number(e.key) - 1];
     if (group) brush = brush === group.id ? '' : group.id;
   };
 </script>
 
 <svelte:window {onkeydown} />
-<Head title={event?.title ?? word('prices')} window={event ? `${word('prices')}: ${event.title}` : undefined} back={{ href: '/admin/programme', name: word('prices.programme') }} sub={dirty ? word('prices.unsaved') : undefined}>
+<Head title={event?.title ?? (ownEvents?.length ? word('prices.events', { n: ownEvents.length }) : word('prices'))} window={event ? `${word('prices')}: ${event.title}` : undefined} back={{ href: '/admin/programme', name: word('prices.programme') }} sub={dirty ? word('prices.unsaved') : undefined}>
   {#if sheet}
     {#if dirty}<button class="button quiet" type="button" disabled={busy} onclick={() => of && show(of)}>{word('prices.undo')}</button>{/if}
     {#if differs}<button class="button" class:main={live && !drafts.length} type="button" disabled={!can} onclick={() => save(false)}>{word('prices.review')}</button>{/if}
-    {#if !live}<button class="button main" type="button" disabled={!can} onclick={() => save(true)}>{word(dirty ? 'prices.publish.save' : 'prices.publish')}</button>
+    {#if !live}<button class="button main" type="button" disabled={!can} onclick={() => save(true)}>{word(dirty ? 'prices.publish.save' : id ? 'prices.publish' : 'prices.publish.several')}</button>
     {:else if drafts.length}<button class="button main" type="button" disabled={!can} onclick={() => save(true)}>{word(dirty ? 'prices.sell.save' : 'prices.sell', { n: drafts.length })}…</button>{/if}
   {/if}
 </Head>
-<Tabs event={id} at="prices" />
+{#if id}<Tabs event={id} at="prices" />{/if}
 {#if event && sheet}<Steps event={id} {dates} at="prices" />{/if}
 {#if problem}<Refusal {problem} retry={sheet ? undefined : load} />{/if}
-{#if published}<Published event={id} {dates} />{:else}<Done rows={changed} />{/if}
+{#if published && id}<Published event={id} {dates} />{:else}<Done rows={changed} />{/if}
 {#if !method.isMissing && (published || changed.length)}<Unpayable dates={dates.filter((one) => one.state === 'on_sale' && costsMoney(one))} />{/if}
 {#snippet copyNote()}{#if painted.size}<p class="note warn">{word('prices.paint.copy', { name: ownPlan })}</p>{/if}{/snippet}
-{#if review && event}
+{#if review}
   {@const { edits, sells, publishes } = review}
   {@const common = { edits, pricesOf: of?.id, partSize: rowsForPlan(painted.size && (geometry?.places.length ?? 0)), ondone: applied, onclose: closeReview }}
-  {#if publishes}<Publishing {event} {dates} {...common}>{@render copyNote()}</Publishing>
+  {#if publishes}<Publishing events={unpublished} {dates} {...common}>{@render copyNote()}</Publishing>
   {:else}<Preview title={word(sells ? 'prices.title.sell' : 'prices.title')} action={(n) => word(sells && !dirty ? 'prices.sell' : 'prices.save', { n })} {...common}><p>{word('prices.keep')}</p>{@render copyNote()}</Preview>{/if}
 {/if}
 {#if sheet && geometry && of}
@@ -251,19 +265,19 @@
     <section class="card" aria-labelledby="prices">
       <header><h2 id="prices">{word('prices')}</h2><span class="dim">{some ? word('prices.for.some', { n: targets.length }) : word('prices.for.all', { n: targets.length })}</span></header>
       <div class="paint">
-        {#if geometry.places.length}<div class="side">
+        {#if mayPaint}<div class="side">
           <Plan {geometry} {painted} {tints} lit={painter ? new Set() : lit} name={word('prices.plan', { name: geometry.name })} onpaint={painter && !busy ? (some) => (painted = paint(painted, some.filter((seat) => !used.has(seat)), painter, own)) : undefined} />
           <p class="small dim row" role="status">{painter ? `${word('prices.paint.on', { name: painter.name })}${used.size ? ` ${word('prices.paint.used', { n: used.size })}` : ''}` : painted.size ? word('prices.paint.plan', { n: painted.size }) : word('prices.paint.hint')}{#if painter}<button class="button quiet" type="button" onclick={() => (brush = '')}>{word('prices.paint.off')}</button>{/if}</p>
         </div>{/if}
-        <div class="sums"><Grid bind:sheet bind:brush known={categories} seated={geometry.places.length > 0} {faults} zone={of.zone ?? 'UTC'} {seats} onlit={(names) => (lit = new Set(names))} /></div>
+        <div class="sums"><Grid bind:sheet bind:brush bind:shown={phase} known={categories} {seated} {mayPaint} {faults} zone={of.zone ?? 'UTC'} {seats} onlit={(names) => (lit = new Set(names))} /></div>
       </div>
       {#if faults.length}
         <ul class="todo plain" aria-label={word('prices.missing')}>
-          {#each faults as fault (`${fault.at} ${fault.what}`)}<li data-fault={fault.what}><span class="sign" class:bad={fault.what !== 'none'} class:warn={fault.what === 'none'} aria-hidden="true">{fault.what === 'none' ? '?' : '!'}</span><button class="button quiet" type="button" onclick={() => lead(fault.at)}>{['amount', 'rate'].includes(fault.what) && fault.name ? `${fault.name}: ` : ''}{word(`prices.wrong.${fault.what}`, { name: fault.name })}</button></li>{/each}
+          {#each faults as fault (`${fault.at} ${fault.what}`)}<li data-fault={fault.what}><span class="sign" class:bad={fault.what !== 'none'} class:warn={fault.what === 'none'} aria-hidden="true">{fault.what === 'none' ? '?' : '!'}</span><button class="button quiet" type="button" onclick={() => lead(fault)}>{['amount', 'rate', 'step'].includes(fault.what) && fault.name ? `${fault.name}: ` : ''}{word(`prices.wrong.${fault.what}`, { name: fault.name })}</button></li>{/each}
         </ul>
       {/if}
     </section>
-    <Extras bind:sheet {faults} {places} fresh={!dates.some(isPriced)}>
+    <Extras bind:sheet {faults} {places} {seated} fresh={!dates.some(isPriced)}>
       {#if offersDefaults}<label class="check"><input type="checkbox" bind:checked={keepsDefaults} />{word('prices.defaults.keep')}</label>{/if}
     </Extras>
     {#if !others || others.length}<details class="card" open={!dates.some(isPriced)} ontoggle={async (e) => { if (e.currentTarget.open && !others) others = (await events().catch(() => [])).filter((one) => one.id !== id); }}><summary>{word('prices.template')}</summary>
@@ -272,10 +286,12 @@
         <button class="button" disabled={!template}>{word('prices.template.do')}</button>
         <span role="status">{taken}</span>
       </form></details>{/if}
-    <Targets dates={coming} {of} {isAlike} bind:some bind:chosen {busy} onshow={(one) => void show(one).catch((error) => (problem = problemOf(error)))} />
+    <Targets titles={new Map(id ? [] : ownEvents?.map((one) => [one.id, one.title]))} dates={coming} {of} {isAlike} bind:some bind:chosen {busy} onshow={(one) => void show(one).catch((error) => (problem = problemOf(error)))} />
   </div>
 {:else if event && !coming.length}
   <div class="card empty"><h2>{word(dates.length ? 'prices.over' : 'prices.empty')}</h2><p>{word(dates.length ? 'prices.over.why' : 'prices.empty.why')}</p><a class="button main" href="/admin/dates/{id}">{word('prices.empty.do')}</a></div>
+{:else if ownEvents && !coming.length}
+  <div class="card empty"><h2>{word('prices.over')}</h2><p>{word('prices.over.why')}</p></div>
 {:else if !problem}
   <div class="skeleton" aria-hidden="true"><div></div><div></div></div>
 {/if}
@@ -284,7 +300,8 @@
   .paint { display: grid; grid-template-columns: minmax(0, 1fr); }
   .side { padding: var(--s4); min-inline-size: 0; max-inline-size: 40rem; }
   .sums { min-inline-size: 0; border-block-start: 1px solid var(--hair); }
-  @media (min-width: 74em) { .paint { grid-template-columns: minmax(0, 1fr) minmax(27rem, max-content); } .sums { border: 0; border-inline-start: 1px solid var(--hair); max-inline-size: 44rem; } }
+  .sums:first-child { border: 0; }
+  @media (min-width: 74em) { .paint:has(.side) { grid-template-columns: minmax(0, 1fr) minmax(27rem, max-content); } .side + .sums { border: 0; border-inline-start: 1px solid var(--hair); max-inline-size: 44rem; } }
   .todo { border-block-start: 1px solid var(--hair); }
   .todo > li { min-block-size: 2.25rem; padding-block: 0; }
   summary { padding: var(--s2) var(--s4); min-block-size: calc(var(--control) + var(--s3)); align-content: center; font-weight: 650; cursor: pointer; }

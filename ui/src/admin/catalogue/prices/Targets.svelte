@@ -9,9 +9,9 @@
   import { keyOf } from './sheet';
   import { word } from 'texts:admin-prices';
 
-  /** `of` is the date whose prices are shown; others can be chosen if they are on the same plan. */
-  type Props = { dates: Showtime[]; of: Showtime; isAlike: (date: Showtime) => boolean; some: boolean; chosen: ReadonlySet<string>; busy: boolean; onshow: (date: Showtime) => void };
-  let { dates, of, isAlike, some = $bindable(), chosen = $bindable(), busy, onshow }: Props = $props();
+  /** `of` is the date whose prices are shown; others can be chosen if they are on the same plan. `titles` names their events, if there are several. */
+  type Props = { titles: Map<string, string>; dates: Showtime[]; of: Showtime; isAlike: (date: Showtime) => boolean; some: boolean; chosen: ReadonlySet<string>; busy: boolean; onshow: (date: Showtime) => void };
+  let { titles, dates, of, isAlike, some = $bindable(), chosen = $bindable(), busy, onshow }: Props = $props();
   const alike = $derived(dates.filter(isAlike).length);
   const shown = $derived(keyOf(of));
 
@@ -36,8 +36,8 @@
           {@const from = lowest(one)}
           <tr aria-selected={some && chosen.has(one.id)} data-date={one.id}>
             {#if some}<td><input type="checkbox" aria-label={word('prices.choose', { date: named(row) })} disabled={!isAlike(one)} {...ticks(isAlike(one) ? chosen : new Set(), ids)} onchange={() => (chosen = toggled(chosen, ids))} /></td>{/if}
-            <th scope="row"><Exact text={named(row)} /></th>
-            <td class="grow" data-same={same}>{#if same}{word(from ? 'prices.same' : 'prices.not-yet')}{:else}<span class="tag warn">{word(isAlike(one) ? 'prices.other' : 'prices.other.plan')}</span>{/if}{#if from}{' '}<span class="dim"><Filled text={word('prices.from')} price={money(from, true)} /></span>{/if}</td>
+            <th scope="row"><Exact text={named(row)} />{#if titles.size}<span class="small dim title">{titles.get(one.event)}</span>{/if}</th>
+            <td class="grow" data-same={same}>{#if same}{word(from ? 'prices.same' : 'prices.not-yet')}{:else}<span class="tag warn">{word(isAlike(one) ? 'prices.other' : one.unnumbered ? 'prices.other.room' : 'prices.other.plan')}</span>{/if}{#if from}{' '}<span class="dim"><Filled text={word('prices.from')} price={money(from, true)} /></span>{/if}</td>
             <td>{#if !same}<span class="acts"><button type="button" disabled={busy} aria-label={word('prices.show.of', { date: named(row) })} onclick={() => onshow(one)}>{word('prices.show')}</button></span>{/if}</td>
           </tr>
         {/each}
@@ -49,5 +49,6 @@
 <style>
   .list-table { inline-size: 100%; }
   th[scope='row'] { white-space: nowrap; }
+  .title { display: block; font-weight: 400; white-space: normal; }
   .filters { border: 0; border-block-end: 1px solid var(--hair); margin: 0; }
 </style>

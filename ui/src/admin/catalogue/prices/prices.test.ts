@@ -44,7 +44,7 @@ test('prices that nobody touched come out as they went in', () => {
 test('a category without a price has a row, and is named', () => {
   const sheet = sheetOf(rich, ['Stalls', 'Box', 'Circle', 'Gods']);
   expect(sheet.groups.map((group) => group.name)).toEqual(['Stalls', 'Circle', 'Gods']);
-  expect(faults(sheet)).toEqual([{ at: 'gods/full/0', what: 'none', name: 'Gods' }]);
+  expect(faults(sheet)).toEqual([{ at: 'gods/full/0', phase: 0, what: 'none', name: 'Gods' }]);
   expect(pricesOf(sheet).price_tiers).toHaveLength(2);
   // What a new date has before anybody thought of prices.
   const fresh = sheetOf({ price_tiers: [tier('price', [], 0)] }, ['Stalls', 'Circle']);

@@ -9,18 +9,19 @@ type Type = Schemas['TicketType'];
 type Showtime = Schemas['Showtime'];
 export type Priced = Pick<Showtime, 'price_tiers' | 'fees' | 'taxes'>;
 
-/** Without `hidden` or `companion`, each price group keeps what it has: an import may hide a type in only some. */
-export type Column = { id: string; name: string; quota?: string; hidden?: boolean; companion?: boolean };
+/** Without `hidden`, `desk` or `companion`, each price group keeps what it has: an import may hide a type in only some. */
+export type Column = { id: string; name: string; quota?: string; hidden?: boolean; desk?: boolean; companion?: boolean };
 /** `cells[column][phase]`; phase 0 is the usual price. `tint` is its colour on the plan. */
 export type Group = { id: string; name: string; categories: string[]; fee: string; tint: number; cells: Record<string, string[]>; was?: Tier };
 export type FeeRow = { name: string; value: string; share: boolean; per: Schemas['Per'] };
 /** `kind` is empty until it has been chosen, and `named` for a stored tax whose name decides. */
 export type TaxRow = { name: string; kind: Schemas['TaxKind'] | 'named' | ''; rate: string; included: boolean; on: Schemas['Taxed'][] };
-/** `early` are the moments until which the early prices hold, the first first. */
-export type Sheet = { currency: string; columns: Column[]; groups: Group[]; early: string[]; fees: FeeRow[]; taxes: TaxRow[] };
+/** What ends an early price: a moment, a number of tickets, or whichever comes first. Either may be empty. */
+export type Step = { until: string; tickets: string };
+export type Sheet = { currency: string; columns: Column[]; groups: Group[]; early: Step[]; fees: FeeRow[]; taxes: TaxRow[] };
 
-/** Something that is wrong or missing: `at` names the field. */
-export type Fault = { at: string; what: 'amount' | 'rate' | 'name' | 'twice' | 'mixed' | 'kind' | 'vat' | 'none' | 'until' | 'end' | 'quota' | 'unlimited'; name: string };
+/** Something that is wrong or missing: `at` names the field, and `phase` the price that shows it. */
+export type Fault = { at: string; phase?: number; what: 'tickets' | 'step' | 'amount' | 'rate' | 'name' | 'twice' | 'mixed' | 'kind' | 'vat' | 'none' | 'until' | 'end' | 'quota' | 'unlimited'; name: string };
 
 /** The column of a price group with one kind of ticket. */
 export const ONLY = '';
@@ -39,6 +40,25 @@ export function idOf(name: string, taken: string[]): string {
 
 const typesOf = (tier: Tier): Pick<Type, 'id' | 'name' | 'price' | 'early_prices'>[] => tier.ticket_types ?? (tier.price ? [{ id: ONLY, name: '', price: tier.price, ...(tier.early_prices ? { early_prices: tier.early_prices } : {}) }] : []);
 
+/** Those with a number of tickets keep their order, by which the server knows a corrected price. The others go by their ends. */
+const byEnd = (a: Step, b: Step): number => (a.tickets ? '' : a.until).localeCompare(b.tickets ? '' : b.until);
+
+/** Two early prices can have the same end, such as 100 tickets each, so the key also counts those. */
+function stepsOf({ early_prices: all = [] }: Pick<Type, 'early_prices'>) {
+  const steps = all.map(({ until, tickets, price }) => ({ until: until ?? '', tickets: String(tickets ?? ''), price }));
+  const ends = steps.map(({ until, tickets }) => `${until} ${tickets}`);
+  return steps.map((step, nth) => ({ ...step, key: `${ends[nth]} ${ends.slice(0, nth).filter((end) => end === ends[nth]).length}` }));
+}
+
+/** For other dates: an early price that ends on a date was the original's own. */
+export function withoutDatedPrices(tier: Tier): Tier {
+  const strip = <T extends Pick<Type, 'early_prices'>>({ early_prices: all, ...rest }: T) => {
+    const kept = all?.filter(({ until }) => !until);
+    return { ...rest, ...(kept?.length ? { early_prices: kept } : {}) };
+  };
+  return { ...strip(tier), ...(tier.ticket_types ? { ticket_types: tier.ticket_types.map(strip) } : {}) };
+}
+
 /** Which currency prices are in. */
 export const currencyOf = ({ price_tiers: tiers }: Pick<Priced, 'price_tiers'>): string | undefined => tiers.flatMap(typesOf)[0]?.price.currency;
 
@@ -49,7 +69,8 @@ export function sheetOf(of: Priced, categories: string[]): Sheet {
   const covered = new Set(of.price_tiers.flatMap((tier) => tier.categories));
   const open = categories.filter((name) => !covered.has(name));
   const tiers = of.price_tiers.map((tier) => ({ ...tier, categories: tier.categories.filter((name) => categories.includes(name)) }));
-  const early = [...new Set(tiers.flatMap(typesOf).flatMap((type) => (type.early_prices ?? []).map((price) => price.until)))].sort();
+  const steps = [...new Map(tiers.filter((tier) => tier.categories.length).flatMap(typesOf).flatMap(stepsOf).map((step) => [step.key, step])).values()].sort(byEnd);
+  const early = steps.map(({ until, tickets }) => ({ until, tickets }));
   const named = tiers.some((tier) => tier.categories.length && tier.ticket_types);
   const columns: Column[] = [];
   for (const type of tiers.flatMap(typesOf)) if (!columns.some((column) => column.id === type.id) && (type.id !== ONLY || !named)) columns.push({ id: type.id, name: type.name });
@@ -58,6 +79,8 @@ export function sheetOf(of: Priced, categories: string[]): Sheet {
     const types = tiers.flatMap((tier) => (tier.categories.length && tier.ticket_types) || []).filter(({ id }) => id === column.id);
     if (typeof types[0]?.quota === 'number') column.quota = String(types[0].quota);
     if (types.length && types.every(({ hidden }) => hidden)) column.hidden = true;
+    // The server hides a type for the desk, which must not stay hidden once it is for everybody.
+    if (types.length && types.every(({ desk_only }) => desk_only)) Object.assign(column, { desk: true, hidden: false });
     if (types.length && types.every(({ companion }) => companion)) column.companion = true;
   }
   const first = columns[0] as Column;
@@ -68,7 +91,7 @@ export function sheetOf(of: Priced, categories: string[]): Sheet {
     if (!own.length) continue;
     const cells: Group['cells'] = {};
     if (tier.categories.length) {
-      for (const type of typesOf(tier)) cells[type.id === ONLY ? first.id : type.id] = [text(type.price.amount), ...early.map((until) => type.early_prices?.find((price) => price.until === until)).map((price) => (price ? text(price.price.amount) : ''))];
+      for (const type of typesOf(tier)) cells[type.id === ONLY ? first.id : type.id] = [text(type.price.amount), ...steps.map(({ key }) => stepsOf(type).find((step) => step.key === key)).map((price) => (price ? text(price.price.amount) : ''))];
     }
     groups.push({ id: tier.id, name: tier.categories.length ? tier.name : (own[0] as string), categories: own, fee: tier.fees?.amount ? text(tier.fees.amount) : '', tint: 0, cells, ...(tier.categories.length ? { was: tier } : {}) });
   }
@@ -87,11 +110,18 @@ const taxesOf = (sheet: Sheet): Tax[] => sheet.taxes.map(({ name, kind, rate, in
 /** What is wrong with it, field by field; `none` names a group that nobody can buy. */
 export function faults(sheet: Sheet): Fault[] {
   const found: Fault[] = [];
-  const amount = (at: string, text: string | undefined, name: string) => text?.trim() && amountOf(text, sheet.currency) === undefined && found.push({ at, what: 'amount', name });
+  const amount = (at: string, text: string | undefined, name: string, phase?: number) => text?.trim() && amountOf(text, sheet.currency) === undefined && found.push({ at, what: 'amount', name, phase });
   for (const group of sheet.groups) {
-    for (const column of sheet.columns) group.cells[column.id]?.forEach((text, phase) => amount(`${group.id}/${column.id}/${phase}`, text, group.name));
+    for (const column of sheet.columns) group.cells[column.id]?.forEach((text, phase) => amount(`${group.id}/${column.id}/${phase}`, text, group.name, phase));
+    for (const column of sheet.columns) {
+      const prices = (group.cells[column.id] ?? []).map((text) => amountOf(text, sheet.currency));
+      prices.forEach((price, phase) => {
+        if (price === undefined || !sheet.early[phase - 1]?.tickets) return;
+        if (price >= (prices[0] ?? Infinity) || prices.some((other, nth) => nth !== phase && other === price)) found.push({ at: `${group.id}/${column.id}/${phase}`, phase, what: 'step', name: group.name });
+      });
+    }
     amount(`${group.id}/fee`, group.fee, group.name);
-    if (!sheet.columns.some((column) => group.cells[column.id]?.[0]?.trim())) found.push({ at: `${group.id}/${sheet.columns[0]?.id}/0`, what: 'none', name: group.name });
+    if (!sheet.columns.some((column) => group.cells[column.id]?.[0]?.trim())) found.push({ at: `${group.id}/${sheet.columns[0]?.id}/0`, phase: 0, what: 'none', name: group.name });
     if (!group.name.trim()) found.push({ at: `${group.id}/name`, what: 'name', name: group.categories.join(', ') });
   }
   const names = (what: string, rows: { name: string }[]) => rows.forEach(({ name }, nth) => {
@@ -117,8 +147,12 @@ export function faults(sheet: Sheet): Fault[] {
     const open = (types ?? []).filter(({ hidden }) => !hidden);
     if (open.length && open.every(({ quota, companion }) => quota !== undefined || companion)) found.push({ at: `${id}/name`, what: 'unlimited', name });
   }
-  if (sheet.early.includes('')) found.push({ at: 'early', what: 'end', name: '' });
-  else if (new Set(sheet.early).size < sheet.early.length) found.push({ at: 'early', what: 'until', name: '' });
+  sheet.early.forEach(({ until, tickets }, nth) => {
+    const add = (field: keyof Step, what: Fault['what']) => found.push({ at: `early/${nth + 1}/${field}`, phase: nth + 1, what, name: '' });
+    if (tickets && !/^([1-9]\d{0,4}|100000)$/.test(tickets)) add('tickets', 'tickets');
+    else if (!tickets && !until) add('until', 'end');
+    else if (!tickets && sheet.early.slice(0, nth).some((other) => !other.tickets && other.until === until)) add('until', 'until');
+  });
   return found;
 }
 
@@ -168,7 +202,7 @@ export const fullHouse = (sheet: Sheet, column: string, seats: (group: Group) =>
 /** As the interface takes it. Groups without any price are left out: their seats are not sold. */
 export function pricesOf(sheet: Sheet): Required<Priced> {
   const { currency, early } = sheet;
-  const order = early.map((until, nth) => ({ until, phase: nth + 1 })).sort((a, b) => a.until.localeCompare(b.until));
+  const order = early.map((step, nth) => ({ ...step, phase: nth + 1 })).sort(byEnd);
   const money = (text: string | undefined) => {
     const amount = amountOf(text ?? '', currency);
     return amount === undefined ? undefined : { amount, currency };
@@ -179,13 +213,13 @@ export function pricesOf(sheet: Sheet): Required<Priced> {
       const price = money(group.cells[column.id]?.[0]);
       if (!price) return [];
       const before = group.was?.ticket_types?.find((type) => type.id === column.id);
-      const earlier = order.flatMap(({ until, phase }) => {
+      const earlier = order.flatMap(({ until, tickets, phase }) => {
         const less = money(group.cells[column.id]?.[phase]);
-        return less ? [{ until, price: less }] : [];
+        return less ? [{ ...(until ? { until } : {}), ...(tickets ? { tickets: Number(tickets) } : {}), price: less }] : [];
       });
-      const { early_prices: _, quota: _quota, companion: _companion, ...kept } = before ?? { min_per_order: 1, max_per_order: 100, hidden: false };
+      const { early_prices: _, quota: _quota, companion: _companion, desk_only: _desk, ...kept } = before ?? { min_per_order: 1, max_per_order: 100, hidden: false };
       const companion = column.companion ?? before?.companion;
-      return [{ ...kept, ...(companion ? { companion } : {}), ...(column.hidden === undefined ? {} : { hidden: column.hidden }), ...(column.quota ? { quota: Number(column.quota) } : {}), id: column.id, name: column.name.trim(), price, ...(earlier.length ? { early_prices: earlier } : {}) }];
+      return [{ ...kept, ...(companion ? { companion } : {}), ...(column.hidden === undefined ? {} : { hidden: column.hidden }), ...((column.desk ?? before?.desk_only) ? { desk_only: true, hidden: true } : {}), ...(column.quota ? { quota: Number(column.quota) } : {}), id: column.id, name: column.name.trim(), price, ...(earlier.length ? { early_prices: earlier } : {}) }];
     });
     if (!types.length) return [];
     const { early_prices: earlier, price } = types[0] as Type;
@@ -222,13 +256,12 @@ export function fitted(old: Tier[], next: Tier[], draft: boolean): Tier[] {
 export const keyOf = (of: Priced & Pick<Showtime, 'plan'>): string =>
   JSON.stringify([of.price_tiers.filter((tier) => tier.categories.length).map(({ id: _, fees, categories, ...tier }) => [fees?.amount ?? 0, [...categories].sort(), tier]).sort((a, b) => String(a[1]).localeCompare(String(b[1]))), of.fees ?? [], of.taxes ?? []]);
 
-/** The prices of another event for this plan's categories, found by their names. Times of early prices were the other's own. */
+/** The prices of another event for this plan's categories, found by their names. */
 export function takenOver(of: Priced, categories: string[]): Sheet {
   const names = new Map(categories.map((name) => [name.toLowerCase(), name]));
   const price_tiers = of.price_tiers.map((tier) => {
     const own = tier.categories.length ? [...tier.categories, tier.name] : [];
-    const { early_prices: _, ticket_types: types, ...rest } = tier;
-    return { ...rest, ...(types ? { ticket_types: types.map(({ early_prices: _early, ...type }) => type) } : {}), categories: own.flatMap((name) => names.get(name.toLowerCase()) ?? []) };
+    return { ...withoutDatedPrices(tier), categories: own.flatMap((name) => names.get(name.toLowerCase()) ?? []) };
   });
   // A category goes to the first group that has it.
   const taken = new Set<string>();

@@ -64,3 +64,30 @@ test('a companion pays no fees', () => {
   Object.assign(sheet.columns[1] ?? {}, { companion: true });
   expect(shown()).toEqual({ alone: 900, further: 900 });
 });
+
+test('editing keeps price steps, also two of one size, and a copy keeps those without a date', () => {
+  const [less, least] = [
+    { ...price, amount: 800 },
+    { ...price, amount: 700 },
+  ];
+  const steps = [
+    { tickets: 5, price: least },
+    { tickets: 5, price: less },
+  ];
+  const early_prices = [...steps, { until: '2027-01-01T00:00:00.000Z', price: { ...price, amount: 850 } }];
+  const price_tiers = [{ id: 'a', name: 'A', categories: ['A'], price, early_prices }];
+  const sheet = sheetOf({ price_tiers }, ['A']);
+  expect([faults(sheet), pricesOf(sheet).price_tiers[0]?.early_prices]).toEqual([[], early_prices]);
+  expect(pricesOf(takenOver({ price_tiers }, ['A'])).price_tiers[0]?.early_prices).toEqual(steps);
+});
+
+test('a type that is no longer for the desk is public again', () => {
+  const ticket_types = [
+    { id: 'full', name: 'Full', price },
+    { id: 'gate', name: 'Gate', price, hidden: true, desk_only: true },
+  ];
+  const sheet = sheetOf({ price_tiers: [{ ...band('A', false), ticket_types }] }, ['A']);
+  expect(pricesOf(sheet).price_tiers[0]?.ticket_types).toEqual(ticket_types);
+  Object.assign(sheet.columns[1] ?? {}, { desk: false });
+  expect(pricesOf(sheet).price_tiers[0]?.ticket_types?.[1]).toEqual({ id: 'gate', name: 'Gate', price, hidden: false });
+});

@@ -8,8 +8,8 @@
   import { addressOf, type Wanted } from './months';
   import { word } from 'texts:admin-programme';
 
-  type Props = { wanted: Wanted; all: Listed[]; picked: Listed[]; onask: (form: Form) => void; oncopy: () => void; onnone: () => void };
-  let { wanted, all, picked, onask, oncopy, onnone }: Props = $props();
+  type Props = { wanted: Wanted; all: Listed[]; picked: Listed[]; onask: (form: Form) => void; onpublish: () => void; oncopy: () => void; onnone: () => void };
+  let { wanted, all, picked, onask, onpublish, oncopy, onnone }: Props = $props();
   const STATES = ['draft', 'on_sale', 'closed', 'postponed', 'cancelled'] as const;
   /** The address changes once somebody stops typing for so long. */
   const PAUSE_MS = 250;
@@ -38,6 +38,7 @@
 {#if picked.length}
   <div class="bulk" role="toolbar" aria-label={word('programme.actions')}>
     <strong role="status">{word('programme.chosen', { n: picked.length })}</strong>
+    {#if picked.some((date) => date.event_state === 'draft' && date.state !== 'cancelled')}<button class="button main" type="button" onclick={onpublish}>{word('programme.do.publish')}</button>{/if}
     <Actions selected={picked} {onask} />
     {#if picked.some((date) => date.state !== 'cancelled')}<button class="button" type="button" onclick={oncopy}>{word('programme.do.copy')}</button>{/if}
     <button class="button quiet push" type="button" onclick={onnone}>{word('programme.none')} <kbd aria-hidden="true">Esc</kbd></button>

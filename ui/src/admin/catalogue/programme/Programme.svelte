@@ -8,11 +8,13 @@
   import { store, stored, visit } from '$lib/api/storage';
   import { date as shown, dayShort, time } from '$lib/i18n/format';
   import { go, here } from '$lib/navigation/router.svelte';
+  import Publishing from '$admin/catalogue/events/EventPublishDialog.svelte';
   import Change from '$admin/catalogue/showtime-changes/ShowtimeChangeDialog.svelte';
   import Done from '$admin/catalogue/showtime-changes/ChangeDoneNotice.svelte';
   import { type Form, newForm } from '$admin/catalogue/showtime-changes/change-form';
   import { followPending } from '$admin/catalogue/showtime-changes/pending.svelte';
   import type { Row } from '$admin/catalogue/showtime-changes/preview-rows';
+  import { draftsToSell } from '$admin/catalogue/showtimes/showtime-status';
   import { daysAmong, entriesOf, type Entry, idsOf, toggled } from '$admin/catalogue/showtimes/slot-days';
   import { dayAt } from '$admin/kit/time/days';
   import Head from '$admin/shared/navigation/Head.svelte';
@@ -52,6 +54,8 @@
   let chosen: ReadonlySet<string> = $state.raw(new Set(kept.chosen));
   let form: Form | undefined = $state(kept.form);
   let changed: Row[] = $state.raw([]);
+  /** What was selected when staff asked to publish. The list reloads meanwhile, which must not change the preview. */
+  let publishing: Listed[] | undefined = $state.raw();
   let copying = $state(false);
   let weeks = $state(52);
   /** The categories of drafts' plans, to say what has no price. */
@@ -154,7 +158,7 @@
   }
   async function applied(rows: Row[]): Promise<void> {
     await load(month);
-    [form, changed, months] = [undefined, rows, all ? { [month]: all } : {}];
+    [form, publishing, changed, months] = [undefined, undefined, rows, all ? { [month]: all } : {}];
     choose([]);
   }
   function copy(concerned: Listed[], days: number): void {
@@ -193,6 +197,7 @@
 
 <Head title={word('programme')} sub={all && !fresh && wanted.view !== 'events' ? word('programme.count', { n: dates.length, month: named }) : undefined}>
   <span class="either">{#each views as [view, name] (view)}<a href={to({ view })} aria-current={wanted.view === view ? 'page' : undefined}>{word(`programme.${name}`)}</a>{/each}</span>
+  <a class="button" href="/admin/programme/import">{word('programme.import')}</a>
   <a class="button" class:main={!fresh} href="/admin/event/new">{word('programme.new')} <kbd aria-hidden="true">N</kbd></a>
 </Head>
 {#if wanted.view !== 'events' && !fresh}<div class="above">
@@ -209,7 +214,7 @@
 <Done rows={changed} />
 {#if problem}<Refusal {problem} retry={() => load(month)} />{/if}
 <section class="card" aria-busy={!whole}>
-  {#if !fresh || wanted.view === 'events'}<Bar {wanted} all={all ?? []} picked={wanted.view === 'events' ? [] : picked} onask={(asked) => (form = asked)} oncopy={() => (copying = true)} onnone={() => choose([])} />{/if}
+  {#if !fresh || wanted.view === 'events'}<Bar {wanted} all={all ?? []} picked={wanted.view === 'events' ? [] : picked} onask={(asked) => (form = asked)} onpublish={() => (publishing = standing)} oncopy={() => (copying = true)} onnone={() => choose([])} />{/if}
   {#if wanted.view === 'events'}<Events q={wanted.q} {at} />
   {:else if fresh}<div class="empty"><p>{word('programme.empty.first')}</p><a class="button main" href="/admin">{word('programme.first.start')}</a></div>
   {:else if !all}{#if !problem}<div class="in"><div class="skeleton" aria-hidden="true"><div></div><div></div></div></div>{/if}
@@ -228,6 +233,10 @@
 </section>
 <More bind:this={more} {at} {plans} />
 {#if form && picked.length && whole}<Change bind:form selected={picked} ondone={applied} onclose={() => (form = undefined)} />{/if}
+{#if publishing}
+  {@const events = [...new Map(publishing.filter((date) => date.event_state === 'draft').map(({ event: id, title }) => [id, { id, title }])).values()]}
+  <Publishing {events} dates={publishing} edits={draftsToSell(publishing, Date.now())} ondone={applied} onclose={() => (publishing = undefined)} />
+{/if}
 {#if copying}<Copy bind:weeks dates={standing} onno={() => (copying = false)} onyes={copy} />{/if}
 
 <style>

@@ -15,9 +15,9 @@
   const example = $derived.by(() => {
     for (const date of sample.filter(toCome)) {
       const lines = date.price_tiers.filter((tier) => allowed(body.tiers, tier.id)).flatMap((tier) => {
-        const types = tier.ticket_types ?? [{ id: '', name: '', price: tier.price, hidden: false }];
+        const types = tier.ticket_types ?? [{ id: '', name: '', price: tier.price, hidden: false, desk_only: false }];
         const now = date.prices?.find((one) => one.tier === tier.id)?.ticket_types;
-        const open = types.filter((type) => (!type.hidden || body.unlocks_hidden) && (!type.id ? !body.ticket_types?.length : allowed(body.ticket_types, type.id)));
+        const open = types.filter((type) => (!type.hidden || (body.unlocks_hidden && !type.desk_only)) && (!type.id ? !body.ticket_types?.length : allowed(body.ticket_types, type.id)));
         // What only this voucher sells says most; else what most people buy.
         const type = open.find((one) => one.hidden) ?? open[0];
         const price = now?.find((one) => (one.ticket_type ?? '') === type?.id)?.price ?? type?.price;

@@ -30,8 +30,11 @@
   <button class="button" class:stop={kind === 'cancelled'} type="button" onclick={() => onask(newForm(kind, selected))}>
     {t(`change.do.${kind}`)}
   </button>
-  {#if kind === 'time' && events.length === 1}
-    <a class="button" href="/admin/prices/{events[0]}?dates={selected.map((one) => one.id).join()}">
+  {#if kind === 'time'}
+    <a
+      class="button"
+      href="/admin/prices{events.length === 1 ? `/${events[0]}` : ''}?dates={selected.map((one) => one.id).join()}"
+    >
       {t('change.do.prices')}
     </a>
   {/if}

@@ -7,6 +7,7 @@
   import { LIMITS } from '$admin/catalogue/showtimes/patches';
   import SalesEndFields from '$admin/catalogue/showtimes/SalesEndFields.svelte';
   import EventUnpayableWarning from '$admin/catalogue/events/EventUnpayableWarning.svelte';
+  import OnlyForFields from '$admin/catalogue/presales/OnlyForFields.svelte';
   import PresaleFields from '$admin/catalogue/presales/PresaleFields.svelte';
   import CapacityChangeDialog from './CapacityChangeDialog.svelte';
   import { choiceOf, newChoice } from './choice';
@@ -47,6 +48,7 @@
       kind === 'venue' ||
       kind === 'opening' ||
       kind === 'presales' ||
+      kind === 'only_for' ||
       kind === 'limits'
     )
       return t('change.yes', { n });
@@ -124,6 +126,8 @@
       <VenuePlanField bind:plan={form.value} {showtimes} />
     {:else if kind === 'presales'}
       <PresaleFields bind:rows={form.presales} />
+    {:else if kind === 'only_for'}
+      <OnlyForFields bind:chosen={form.holders} />
     {:else if kind === 'limits'}
       <div class="fields">
         <label class="field">
@@ -133,7 +137,11 @@
               () => form.limit, (limit) => Object.assign(form, { limit, value: limitValue(limit, showtimes) })
             }
           >
-            {#each LIMITS as limit (limit)}<option value={limit}>{t(`dates.${limit}`)}</option>{/each}
+            {#each LIMITS.filter((one) => one !== 'singles' || showtimes.some(({ unnumbered }) => !unnumbered)) as limit (limit)}<option
+                value={limit}
+              >
+                {t(`dates.${limit}`)}
+              </option>{/each}
           </select>
         </label>
         {#if form.limit === 'ends'}<SalesEndFields bind:minutes={form.value} />{:else}

@@ -2,10 +2,12 @@
 import type { Schemas } from '$lib/api/client';
 import { type Limit, limitPatch, moved, type Patch, startAfter } from '$admin/catalogue/showtimes/patches';
 import {
+  groupOf,
   isComplete as isRowComplete,
   presalesOf,
   type Row as PresaleRow,
   rowsOf,
+  sharedHolders,
 } from '$admin/catalogue/presales/presale-form';
 import { atClock, daysBetween, later, minutesBetween, momentOf, wallOf } from '$admin/kit/time/wall';
 import { type Edit, editOf } from './preview-rows';
@@ -18,6 +20,7 @@ export const KINDS = [
   'venue',
   'opening',
   'presales',
+  'only_for',
   'limits',
   'on_sale',
   'closed',
@@ -39,6 +42,7 @@ export type Form = {
   opensAt: string;
   daysBefore: number | null;
   presales: PresaleRow[];
+  holders: string[];
   limit: Limit;
   value: string;
   toDraft: boolean;
@@ -79,6 +83,7 @@ export function newForm(kind: Kind, selected: Showtime[]): Form {
     opensAt: '',
     daysBefore: 28,
     presales: kind === 'presales' ? rowsOf(showtimes) : [],
+    holders: sharedHolders(showtimes),
     limit: 'order',
     value: '',
     toDraft: false,
@@ -121,6 +126,8 @@ function patchOf(form: Form, one: Showtime, all: Showtime[]): Patch {
       return { on_sale_from: form.opens === 'at' ? momentOf(form.opensAt, zone) : null };
     case 'presales':
       return { presales: presalesOf(form.presales, one) };
+    case 'only_for':
+      return { only_for: form.holders.map(groupOf) };
     case 'limits':
       return limitPatch(form.limit, form.value, one);
     case 'venue':

@@ -24,7 +24,8 @@
   import Selling from './Selling.svelte';
   import { copied, type Form, made, type Series, sellingOf, USUAL, wallsOf } from './series';
   import When from './ShowtimeScheduleFields.svelte';
-  import { sharedPresales } from '$admin/catalogue/presales/presale-form';
+  import OnlyForFields from '$admin/catalogue/presales/OnlyForFields.svelte';
+  import { groupOf, sharedHolders, sharedPresales } from '$admin/catalogue/presales/presale-form';
   import { addDays, clocksMove, daysBetween, minutesBetween, momentOf, wallOf } from '$admin/kit/time/wall';
   import { word } from 'texts:admin-dates';
 
@@ -86,6 +87,8 @@
 
   // ---- What would be made ----
   const firstDay = $derived(source[0] ? wallOf(source[0].starts_at, source[0].zone ?? 'UTC').slice(0, 10) : '');
+  const isSeated = $derived(!!plan?.seats);
+  const holders = $derived(form.holders ?? sharedHolders(dates.filter(takesPlace)));
   const categories = $derived(form.plan === ROOM ? [word('dates.room.name')] : (plan?.categories ?? []));
   /** Those of a date on the same plan; or what fits of the last one's; or none yet, for the page about prices. */
   const prices = $derived.by((): { of: Partial<Priced>; none: boolean } => {
@@ -102,7 +105,7 @@
     const stage = form.plan === ROOM ? Number(form.capacity) > 0 && { venue: form.venue, areas: [{ name: word('dates.room.name'), capacity: Number(form.capacity) }] } : plan && { plan: plan.id };
     const opens = form.selling.opens && momentOf(form.selling.opens, zone);
     const presales = sharedPresales(dates, opens);
-    const series = stage && made(form, { ...stage, ...prices.of, ...sellingOf(form.selling, opens), ...(presales.length ? { presales } : {}), state: form.now && !prices.none ? 'on_sale' : 'draft' });
+    const series = stage && made(form, { ...stage, ...prices.of, ...sellingOf(form.selling, opens), ...(presales.length ? { presales } : {}), ...(holders.length ? { only_for: holders.map(groupOf) } : {}), state: form.now && !prices.none ? 'on_sale' : 'draft' });
     return series ? [series] : [];
   });
   const isTimed = $derived(!!event.timed_entry || form.how === 'slots' || (form.how === 'copy' && !dates.length && !!source[0]?.timed_entry));
@@ -186,7 +189,7 @@
           await blocks.send();
         }
       }
-      form = { ...form, days: [], day: '', until: '', first: '', without: [] };
+      form = { ...form, days: [], day: '', until: '', first: '', without: [], holders: undefined };
       wantedAnyway = [];
       // The page about prices may come next: then nothing of this one goes on.
       store(kept, $state.snapshot(form), visit);
@@ -215,14 +218,15 @@
       <When bind:form from={lastDay > today(zone) ? lastDay : today(zone)} />
       <div class="run">
         <label class="field"><span>{word('dates.venue')}</span><select bind:value={form.venue}>{#each venues as of (of.id)}<option value={of.id}>{of.name}{of.city ? `, ${of.city}` : ''}</option>{/each}</select></label>
-        <label class="field"><span>{word('dates.plan')}</span>
+        <label class="field"><span>{word(plans && !plans.some((one) => one.seats) ? 'dates.admission' : 'dates.plan')}</span>
           <select bind:value={form.plan}>{#each plans ?? [] as of (of.id)}<option value={of.id}>{word(of.seats ? 'dates.plan.of' : 'dates.plan.people', { name: isNewest(of, plans ?? []) ? of.name : word('dates.plan.earlier', { name: of.name }), n: of.places })}</option>{/each}<option value={ROOM}>{word('dates.room')}</option></select></label>
         {#if form.plan === ROOM}<label class="field"><span>{word(isTimed ? 'dates.capacity.slot' : 'dates.capacity')}</span><input class="few" type="number" min="1" max="100000" required bind:value={() => form.capacity, (value) => (form.capacity = String(value ?? ''))} /></label>{/if}
         <label class="field"><span>{word('dates.lasts')}</span><input class="few" type="number" min="1" max="10080" bind:value={() => form.lasts, (value) => (form.lasts = String(value ?? ''))} /></label>
       </div>
       <div class="run"><label class="field"><span>{word('dates.opens')}</span><input type="datetime-local" bind:value={form.selling.opens} /><span class="hint">{word('dates.opens.hint', { zone })}</span></label></div>
-      {#if model}<label class="check"><input type="checkbox" bind:checked={() => carriesBlocks, (to) => (wantsBlocks = to)} />{word('dates.blocks', { day: dayShort(model.starts_at, zone) })}</label>{/if}
-      <details><summary>{word('dates.selling')}</summary><Selling bind:of={form.selling} /></details>
+      {#if model}<label class="check"><input type="checkbox" bind:checked={() => carriesBlocks, (to) => (wantsBlocks = to)} />{word(isSeated ? 'dates.blocks' : 'dates.blocks.places', { day: dayShort(model.starts_at, zone) })}</label>{/if}
+      <OnlyForFields bind:chosen={() => holders, (to) => (form.holders = to)} isOptional />
+      <details><summary>{word('dates.selling')}</summary><Selling bind:of={form.selling} {isSeated} /></details>
       {@const walls = wallsOf(form)}
       {#if !walls}<p class="note warn" role="status">{word('dates.too-many', { n: STARTS_MAX })}</p>
       {:else if !walls.length && form.how !== 'days' && form.day && form.until}<p class="dim" role="status">{word('dates.no-times')}</p>

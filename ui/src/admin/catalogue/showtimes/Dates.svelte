@@ -175,7 +175,7 @@
                   <th scope="row" class:gone={of.state === 'cancelled'}>{#if of.slots}{named(of)} <span class="acts"><button type="button" aria-expanded={isExpanded(of)} onclick={() => (expanded = toggled(expanded, [entryKey(of)]))}>{word('dates.slots', { n: ids.length })}</button></span>{:else}<a href="/admin/house/{of.id}">{named(of)}</a>{/if}{#if hasSeveralVenues}<span class="small dim venue"><Exact text={of.venue_name} /></span>{/if}</th>
                   <td class="n"><Exact text={timesOf(parts)} /></td>
                   <td class="n" data-name={word('dates.sold')}>{sold}<span class="dim">&nbsp;{word('dates.sold.of', { n: sold + free + held + blocked })}</span></td>
-                  <td data-name={word('dates.opens')}>{of.on_sale_from ? date(of.on_sale_from, zone, { weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' }) : word('dates.at-once')}{#if of.presales?.length}{#await import('$admin/catalogue/presales/PresaleSummary.svelte') then { default: Presales }}<Presales {of} {zone} />{/await}{/if}</td>
+                  <td data-name={word('dates.opens')}>{of.on_sale_from ? date(of.on_sale_from, zone, { weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' }) : word('dates.at-once')}{#if of.presales?.length || of.only_for}{#await import('$admin/catalogue/presales/PresaleSummary.svelte') then { default: Presales }}<Presales {of} {zone} />{/await}{/if}</td>
                   <td class="grow" data-name={word('dates.prices')}>{#if unpriced}<a class="tag bad" href="/admin/prices/{id}?dates={unpriced}">{word('dates.unpriced')}</a>{:else}{#if from}<Filled text={word('dates.price.from')} price={money(from, true)} />{/if}{#if repriced}&nbsp;<a class="tag" href="/admin/prices/{id}?dates={repriced}">{word('dates.price.other')}</a>{/if}{/if}</td>
                   <td><span class="row">{#if hit}<span class="tag" class:bad={hit.isCertain}><Filled text={word(hit.isCertain ? 'dates.clash' : 'dates.beside', { title: hit.title })} time={time(hit.starts_at, hit.zone)} /></span>{/if}{#if pending.showtimes[of.id]}<PendingTag id={of.id} />{:else}<span class="tag" class:ok={status === 'on_sale'} class:bad={of.state === 'cancelled'} class:warn={of.state === 'postponed'} data-state={of.state}>{word(`dates.state.${status}`)}</span>{/if}{#if differing}<span class="tag warn">{word('dates.slots.differ', { n: differing })}</span>{/if}</span></td>
                 </tr>
@@ -189,7 +189,7 @@
     </section>{/if}
   </div>
   {#if form}<Change bind:form selected={picked} ondone={applied} onclose={() => (form = undefined)} />{/if}
-  {#if publishing}<Publishing {event} {dates} edits={publishing} ondone={applied} onclose={() => (publishing = undefined)} />{/if}
+  {#if publishing}<Publishing events={[event]} {dates} edits={publishing} ondone={applied} onclose={() => (publishing = undefined)} />{/if}
   {#if deleting}<Delete dates={picked} ondone={load} onno={() => (deleting = false)} />{/if}
 {:else if !problem}
   <div class="skeleton" aria-hidden="true"><div></div><div></div></div>

@@ -1,6 +1,7 @@
 //! The dates that staff are about to make, as the interface takes them: ticked days, a run, or copies of others on other days.
 import type { Schemas } from '$lib/api/client';
 import { movedPresales } from '$admin/catalogue/presales/presale-form';
+import { withoutDatedPrices } from '$admin/catalogue/prices/sheet';
 import { addDays, atClock, minutesBetween, wallOf } from '$admin/kit/time/wall';
 import { type Rule, type SlotRule, slotRules, startsOf } from './schedule-rules';
 
@@ -21,6 +22,8 @@ export type Form = {
   venue: string; plan: string; capacity: string; lasts: string;
   /** The run's length when `lasts` was taken from it. A kept form follows when that changes. */
   runLength?: string;
+  /** Whom the new dates are only for. Until staff choose, it is those of the other dates. */
+  holders?: string[];
   selling: Selling; now: boolean; without: string[];
 };
 
@@ -50,16 +53,16 @@ export function made(form: Form, common: Record<string, unknown>): Series | unde
   return { showtime: common, extra, ...more };
 }
 
-const COPIED = ['plan', 'zone', 'hold_ttl_seconds', 'max_extensions', 'payment_time_seconds', 'max_places_per_order', 'max_places_per_buyer', 'orphan_rule', 'orphan_rule_until_percent', 'price_tiers', 'fees', 'taxes'] as const;
+const COPIED = ['plan', 'zone', 'hold_ttl_seconds', 'max_extensions', 'payment_time_seconds', 'max_places_per_order', 'max_places_per_buyer', 'orphan_rule', 'orphan_rule_until_percent', 'only_for', 'price_tiers', 'fees', 'taxes'] as const;
 
 /** Others so many days later, at their own wall times. Those that have all else in common are made together. What was called off is
-    not copied, nor are early prices: their times were those of the old dates. The opening of sales and the presales move along. */
+    not copied, nor are early prices that end on a date. The opening of sales and the presales move along. */
 export function copied(dates: (Showtime & { places?: { blocked: number; sold: number } })[], days: number, state: 'draft' | 'on_sale' = 'draft'): Series[] {
   const groups = new Map<string, Series>();
   for (const of of dates.filter((one) => one.state !== 'cancelled')) {
     const showtime: Record<string, unknown> = { state };
     for (const name of COPIED) if (of[name] !== undefined && of[name] !== null) showtime[name] = of[name];
-    showtime.price_tiers = of.price_tiers.map(({ early_prices: _, ticket_types: types, ...tier }) => ({ ...tier, ...(types ? { ticket_types: types.map(({ early_prices: _early, ...type }) => type) } : {}) }));
+    showtime.price_tiers = of.price_tiers.map(withoutDatedPrices);
     const zone = of.zone ?? 'UTC';
     if (of.on_sale_from) showtime.on_sale_from = atClock(of.on_sale_from, zone, wallOf(of.on_sale_from, zone).slice(11), days);
     const presales = movedPresales(of, days);

@@ -10,7 +10,7 @@
   import Confirm from '$admin/kit/Confirm.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { rereadZone } from '$admin/shared/session/session.svelte';
+  import { rereadHouse } from '$admin/shared/session/session.svelte';
   import { plansOf } from './trial.svelte';
   import { bodyOf, countries, FIELDS, merged, placeOf, type Written, written, zoneFor, zones } from '$admin/shared/plans/venue';
   import { word } from './words';
@@ -70,7 +70,7 @@
     const asked = client.PATCH('/api/v1/venues/{venue}', { ...path, headers: { 'if-match': version }, body });
     if ((await asked).response.status === 412) return read();
     await given(asked);
-    await rereadZone();
+    await rereadHouse();
     leave();
   });
   const remove = () => work.do(async () => {

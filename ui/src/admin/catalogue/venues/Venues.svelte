@@ -118,6 +118,7 @@
           <a class="button" class:main={venues?.length === 1 && plans[venue.id]?.length === 0} href="/admin/plan-generate/{venue.id}" aria-label={about('venues.generate', venue.name)}>{word('venues.generate')}</a>
           <a class="button" href="/admin/plan-import/{venue.id}" aria-label={about('venues.import', venue.name)}>{word('venues.import')}</a>
           <a class="button" href="/admin/plan/new?venue={venue.id}" aria-label={about('venues.draw', venue.name)}>{word('venues.draw')}</a>
+          {#if plans[venue.id]?.length === 0}<a class="button" href="/admin/event/new">{word('venues.standing.go')}</a>{/if}
           {#if plans[venue.id]?.some(isGeneralAdmission)}<button class="button quiet" type="button" aria-expanded={!!open[venue.id]} onclick={() => (open[venue.id] = !open[venue.id])}>{word('venues.seatless')}</button>{/if}
         </footer>
       </section>

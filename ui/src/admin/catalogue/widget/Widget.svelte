@@ -37,13 +37,14 @@
       if (language === (chosen.lang || 'en')) label = words['widget.link'] ?? '';
     });
   });
-  const code = $derived(snippet(node, chosen, label));
+  let category = $state('');
+  const categories = $derived([...new Set(events.flatMap((event) => event.category || []))].sort());
+  const code = $derived(snippet(node, { ...(!chosen.event && { organization: own, category }), ...chosen }, label));
 
   const read = async () => (await given(client.GET('/api/v1/organizations/{organization}/sites', path))).origins;
   const load = () => work.do(async () => {
     const [listed, all] = await Promise.all([read(), every((query) => given(client.GET('/api/v1/events', { params: { query: { ...query, organization: own } } })))]);
     events = all.filter((event) => event.state === 'published').sort((a, b) => a.title.localeCompare(b.title));
-    chosen.event = events[0]?.id ?? '';
     sites = listed;
   });
   void load();
@@ -95,7 +96,8 @@
     <section class="slip stack" aria-labelledby="code">
       <h2 id="code">{word('widget.code')}</h2>
       {#if events.length}
-        <label class="field"><span>{word('widget.event')}</span><select bind:value={chosen.event}>{#each events as event (event.id)}<option value={event.id}>{event.title}</option>{/each}</select></label>
+        <label class="field"><span>{word('widget.event')}</span><select bind:value={chosen.event}><option value="">{word('widget.programme')}</option>{#each events as event (event.id)}<option value={event.id}>{event.title}</option>{/each}</select></label>
+        {#if !chosen.event && categories.length}<label class="field"><span>{word('widget.category')}</span><select bind:value={category}><option value="">{word('widget.category.all')}</option>{#each categories as one (one)}<option value={one}>{one}</option>{/each}</select></label>{/if}
         <div class="fields">
           <label class="field"><span>{say('language')}</span><select bind:value={chosen.lang}><option value="">{word('widget.language.page')}</option>{#each Object.entries(LANGUAGES) as [tag, name] (tag)}<option value={tag} lang={tag}>{name}</option>{/each}</select></label>
           <label class="field"><span>{say('theme')}</span><select bind:value={chosen.theme}><option value="">{say('theme.light')}</option><option value="dark">{say('theme.dark')}</option><option value="auto">{word('widget.theme.auto')}</option></select></label>

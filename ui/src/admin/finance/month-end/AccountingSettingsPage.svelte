@@ -9,7 +9,7 @@
   import Loaded from '$admin/kit/Loaded.svelte';
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { rereadZone } from '$admin/shared/session/session.svelte';
+  import { rereadHouse } from '$admin/shared/session/session.svelte';
   import { t } from 'texts:admin-month';
 
   type Settings = Schemas['AccountingSettings'];
@@ -43,7 +43,7 @@
     };
     void work.do(async () => {
       show(await given(client.PUT('/api/v1/accounting-settings', { body })));
-      await rereadZone();
+      await rereadHouse();
       isSaved = true;
     });
   }

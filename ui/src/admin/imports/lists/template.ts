@@ -44,6 +44,15 @@ export const TEMPLATES = {
       'AB123,7315530012352,Hamlet,2026-12-31,19:30,Playhouse,Stalls,A,2,Child,20.00,Ada Lovelace,ada@example.org',
     ],
   },
+  programme: {
+    name: 'programme.csv',
+    headings: {
+      en: 'Event,Date,Time,Venue,Price',
+      de: 'Veranstaltung,Datum,Uhrzeit,Spielort,Preis',
+      tr: 'Etkinlik,Tarih,Saat,Mekân,Fiyat',
+    },
+    examples: ['Metropolis,2031-03-05,18:00,Screen 1,9.50', 'Nosferatu,2031-03-05,20:45,Screen 1,9.50'],
+  },
   subscribers: {
     name: 'subscribers.csv',
     headings: {

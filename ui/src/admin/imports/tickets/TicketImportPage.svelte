@@ -1,7 +1,8 @@
-<!-- Imports sold tickets: the file, which performance is which, what has to be created, and the server's check. -->
+<!-- Imports sold tickets: the file, which performance is which, what has to be created, and the server's check.
+     A programme is such a file without tickets, so its page differs only in its words. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { t } from 'texts:admin-lists+admin-moving';
+  import { t } from 'texts:admin+admin-lists+admin-moving';
   import Exact from '$lib/components/Exact.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import { IMPORTED_SHOWTIMES_MAX, IMPORTED_TICKETS_MAX } from '$admin/kit/limits';
@@ -20,7 +21,10 @@
   import ShowList from './ShowList.svelte';
   import { counted } from './words';
 
-  let { id: _ }: { id: string } = $props();
+  let { id }: { id: string } = $props();
+  const isProgramme = $derived(id === 'import');
+  /** More ids would make an address too long to reload. */
+  const LINKED_MAX = 200;
   const it = moving();
   const { work, journal, setup } = $derived(it);
   let saving = $state(false);
@@ -87,7 +91,12 @@
 {/snippet}
 
 <svelte:window onbeforeunload={(event) => (journal.progress || it.created) && event.preventDefault()} />
-<Head title={t('lists.tickets.import')} back={{ href: '/admin/move-in', name: t('lists.move_in') }}>
+<Head
+  title={t(isProgramme ? 'moving.programme' : 'lists.tickets.import')}
+  back={isProgramme
+    ? { href: '/admin/programme', name: t('nav.season') }
+    : { href: '/admin/move-in', name: t('lists.move_in') }}
+>
   {#if it.tables && !it.done}
     {#if why}<span class="small dim" id="why" role="status">{why}</span>{/if}
     <button
@@ -144,10 +153,13 @@
   </div>
 {/if}
 
-{#if !it.tables}<p class="lead">{t('moving.lead')} {t('moving.quiet')}</p>{/if}
+{#if !it.tables}<p class="lead">
+    {isProgramme ? t('moving.programme.lead') : `${t('moving.lead')} ${t('moving.quiet')}`}
+  </p>{/if}
 <div class="stack">
   {#if it.done}
     {@const { tickets, made } = it.done}
+    {@const dates = made.filter(({ kind }) => kind === 'date').map((date) => date.id)}
     <div class="card empty" data-done={tickets}>
       <h2>
         {tickets ? t('moving.done', { n: tickets }) : t(made.length ? 'moving.done.dates' : 'moving.nothing')}
@@ -164,6 +176,12 @@
         </p>
       {/each}
       <p class="row">
+        {#if dates.length && dates.length <= LINKED_MAX}<a
+            class="button main"
+            href="/admin/prices?dates={dates.join()}"
+          >
+            {t('moving.publish')}
+          </a>{/if}
         {#if made.length}<a class="button" href="/admin/programme">{t('moving.dates.add')}</a>{/if}
         {#if tickets}<a class="button" href="/admin/orders">{t('moving.orders')}</a>{/if}
       </p>
@@ -172,8 +190,8 @@
   <ImportFileSteps
     list={it}
     {work}
-    template={TEMPLATES.tickets}
-    hint={t('moving.file.more')}
+    template={isProgramme ? TEMPLATES.programme : TEMPLATES.tickets}
+    hint={t(isProgramme ? 'moving.programme.file' : 'moving.file.more')}
     columns={it.doubted}
     asksFirst={it.asksFirst}
     isSettled={!!(it.created || it.done)}
@@ -191,7 +209,7 @@
       {#if !it.created && it.wanted.length}<NewDates {setup} />{/if}
       {#if shown}<TicketImportCheck {it} {shown} />{/if}
     </div>
-  {:else}<ImportedTicketSendPanel />{/if}
+  {:else if !isProgramme}<ImportedTicketSendPanel />{/if}
 </div>
 
 <style>

@@ -4,7 +4,7 @@ import { problemOf } from '$lib/api/problem';
 import { events, venues } from '$admin/catalogue/showtimes/reading';
 import { houseZone } from '$admin/kit/time/days';
 import { amountOf } from '$admin/kit/money/amounts';
-import { currencyOf } from '$admin/catalogue/prices/sheet';
+import { houseCurrency } from '$admin/shared/books/currencies';
 import { type Listed, toCome } from '$admin/shared/showtimes/programme';
 import { type Kept, plansOf } from '$admin/catalogue/venues/trial.svelte';
 import { currencyIn } from './pricing';
@@ -23,6 +23,7 @@ export class Setup {
   time = $state('');
   price = $state('');
   chosenCurrency = $state('');
+  private houseCurrency = $state('EUR');
   private chosen: Record<string, Partial<Choice>> = $state.raw({});
   private plans: Record<string, Categories> = $state.raw({});
 
@@ -32,20 +33,20 @@ export class Setup {
   private readonly names = $derived({ section: word('moving.name.section'), area: word('moving.name.area'), type: word('moving.name.type'), plan: word('moving.name.plan') });
   private readonly sources = $derived(sourcesOf(this.shows, this.names));
   readonly halls = $derived(this.sources.map((of) => hallOf(of, this.chosen[of.key] ?? {}, this.catalogue, houseZone)));
-  readonly currency = $derived(this.chosenCurrency || (currencyIn(this.shows.flatMap(({ entries }) => entries)) ?? currencyOf(this.dates[0] ?? { price_tiers: [] }) ?? 'EUR'));
+  readonly currency = $derived(this.chosenCurrency || (currencyIn(this.shows.flatMap(({ entries }) => entries)) ?? this.houseCurrency));
   readonly proposal = $derived(proposalOf(this.halls, this.catalogue, this.plans, {
     entered: this.entered, time: this.time, currency: this.currency, type: this.names.type, fallback: amountOf(this.price, this.currency), now: Date.now(),
   }));
   readonly steps = $derived(stepsOf(this.proposal.dates, this.names.plan));
 
   async load(): Promise<void> {
-    const [dates, titles, places] = await Promise.all([toCome(Infinity), events(), venues()]);
+    const [dates, titles, places, currency] = await Promise.all([toCome(Infinity), events(), venues(), houseCurrency()]);
     const withPlans = await Promise.all(places.map(async (venue) => {
       // A colleague may have just deleted the venue.
       const plans = await plansOf(venue.id).catch((error): Promise<Kept[]> | Kept[] => (problemOf(error).status === 404 ? [] : Promise.reject(error)));
       return { ...venue, plans };
     }));
-    this.dates = dates;
+    [this.dates, this.houseCurrency] = [dates, currency];
     this.catalogue = { venues: withPlans, events: titles, dates: dates.filter(({ state }) => state !== 'cancelled').map((of) => ({ ...of, venue: of.venue ?? '' })) };
   }
   /** Loads the seats of the plans in question, which say which plan fits and what category a price is for. */

@@ -14,7 +14,7 @@
   const address = routeOf(here.path).id;
   const [page] = address.split('/');
   const entry = entryAt(address, viewer());
-  const tabs = (entry && tabsOf(entry, viewer())) ?? [];
+  const tabs = (entry && tabsOf(entry, viewer(), page)) ?? [];
   const isSetting = entry?.name === 'settings' && page !== 'settings';
 </script>
 
@@ -26,7 +26,7 @@
   {#if sub}<p class="sub">{#if typeof sub === 'string'}{sub}{:else}{@render sub()}{/if}</p>{/if}
   {#if children}<div class="do">{@render children()}</div>{/if}
 </header>
-{#if entry && tabs.some((tab) => tab.address === page)}
+{#if entry && tabs.length > 1 && tabs.some((tab) => tab.address === page)}
   <nav class="tabs sections" aria-label={tell(entry.label)}>
     {#each tabs as tab (tab.address)}<a href={hrefOf(tab.address)} aria-current={tab.address === page ? 'page' : undefined}>{tell(tab.label)}</a>{/each}
   </nav>

@@ -11,6 +11,7 @@ export const HELP: Record<string, string> = {
   'front-of-house': 'guide/front-of-house',
   attendees: 'guide/attendees',
   programme: 'guide/setting-up-a-season',
+  'programme/import': 'guide/setting-up-a-season#import-a-programme',
   event: 'guide/setting-up-a-season',
   dates: 'guide/changing-performances',
   prices: 'guide/prices',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Role, ROLES } from '$admin/shared/session/rights';
-import { entriesFor, entryAt, homeOf } from './menu';
+import { entriesFor, entryAt, homeOf, tabsOf } from './menu';
 import { mayOpen, placeAt, places, type Viewer } from './places';
 
 const viewer = (role: Role | undefined, isOperator = false, hasTills = true): Viewer => ({
@@ -26,6 +26,13 @@ test('every page that somebody may open highlights one of their entries', () => 
       [],
     ]);
   }
+});
+
+test('a house’s menu leaves out what it does not use, but those pages still open', () => {
+  const of = { ...viewer('owner'), uses: { subscriptions: false, memberships: true, letters: false } };
+  const tabs = entriesFor(of).flatMap((entry) => (entry.name === 'customers' && tabsOf(entry, of)) || []);
+  expect(tabs.map(({ address }) => address)).toEqual(['customers', 'memberships', 'funds']);
+  expect([names(of).includes('subscriptions'), entryAt('subscriptions', of)?.name]).toEqual([false, 'settings']);
 });
 
 test('each role starts on a page of its own', () => {

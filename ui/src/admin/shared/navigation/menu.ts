@@ -48,13 +48,23 @@ const TABS: Partial<Record<EntryName, Link[]>> = {
   ],
 };
 
+/** These pages join the menu once the house has something on them. Until then Settings and the search lead there. */
+const OPTIONAL = { subscriptions: 'subscriptions', memberships: 'memberships', post: 'letters' } as const;
+type Optional = keyof typeof OPTIONAL;
+
+export const unusedBy = ({ uses }: Viewer): Optional[] =>
+  (Object.keys(OPTIONAL) as Optional[]).filter((address) => uses?.[OPTIONAL[address]] === false);
+
+const isListed = (address: string, viewer: Viewer): boolean =>
+  mayOpen(address, viewer) && !unusedBy(viewer).some((unused) => unused === address);
+
 export const entriesFor = (viewer: Viewer): Entry[] =>
   ENTRIES.filter(({ name, address }) =>
-    name === 'till' ? viewer.hasTills && hasRight(viewer.role, 'sell') : mayOpen(address, viewer),
+    name === 'till' ? viewer.hasTills && hasRight(viewer.role, 'sell') : isListed(address, viewer),
   );
 
-export const tabsOf = ({ name }: Entry, viewer: Viewer): Link[] | undefined =>
-  TABS[name]?.filter(({ address }) => mayOpen(address, viewer));
+export const tabsOf = ({ name }: Entry, viewer: Viewer, current?: string): Link[] | undefined =>
+  TABS[name]?.filter(({ address }) => address === current || isListed(address, viewer));
 
 export function entryAt(address: string, viewer: Viewer): Entry | undefined {
   const entries = entriesFor(viewer);

@@ -1,4 +1,5 @@
 // The addresses of the staff pages: who may open each, and which menu entry it belongs to.
+import type { Schemas } from '$lib/api/client';
 import { hasRight, type Right, type Role } from '$admin/shared/session/rights';
 
 export type EntryName =
@@ -14,7 +15,8 @@ export type EntryName =
   | 'reports'
   | 'accounting'
   | 'settings';
-export type Viewer = { role: Role | undefined; isOperator: boolean; hasTills: boolean };
+/** Without `uses`, the house counts as having everything. */
+export type Viewer = { role: Role | undefined; isOperator: boolean; hasTills: boolean; uses?: Schemas['Uses'] };
 export type Place = {
   /** The first of these that the viewer's menu has is highlighted. */
   under: EntryName[];
@@ -33,6 +35,7 @@ const PLACES = {
   'front-of-house': { under: ['today', 'door', 'orders'], for: ['door', 'orders'] },
   attendees: { under: ['programme', 'today'], for: ['sell'] },
   programme: { under: ['programme'], for: ['manage'] },
+  'programme/import': { under: ['programme'], for: ['manage'] },
   event: { under: ['programme'], for: ['manage'] },
   dates: { under: ['programme'], for: ['manage'] },
   prices: { under: ['programme'], for: ['manage'] },
@@ -49,8 +52,8 @@ const PLACES = {
   'customers/duplicates': { under: ['customers'], for: ['sell'] },
   'customers/import': { under: ['customers'], for: ['manage'] },
   post: { under: ['customers'], for: ['sell'] },
-  subscriptions: { under: ['subscriptions'], for: ['manage'] },
-  subscription: { under: ['subscriptions', 'orders'], for: ['orders'] },
+  subscriptions: { under: ['subscriptions', 'settings'], for: ['manage'] },
+  subscription: { under: ['subscriptions', 'programme', 'orders'], for: ['orders'] },
   vouchers: { under: ['vouchers'], for: ['manage'] },
   till: { under: ['till', 'accounting', 'orders'], for: ['orders'] },
   sales: { under: ['reports'], for: ['finance'] },

@@ -42,7 +42,7 @@ export const usesOtherRegister = (): boolean => !!session.house?.other_register;
 export const houseLanguage = (): string => session.house?.language ?? language();
 /** Whether one runs the cluster. */
 export const operates = (): boolean => !!session.account?.operator;
-export const viewer = (): Viewer => ({ role: role(), isOperator: operates(), hasTills: !usesOtherRegister() });
+export const viewer = (): Viewer => ({ role: role(), isOperator: operates(), hasTills: !usesOtherRegister(), uses: session.house?.uses });
 /** What tells a node for whom one works, for requests beside the client's. */
 export const credentials = (): Record<string, string> => (session.house ? { 'x-organization': session.house.organization } : {});
 
@@ -67,13 +67,13 @@ export function renameHouse(name: string): void {
 /** A house has no zone until it has a venue, which a manager may add at any moment. */
 export const awaitsZone = (): boolean => may('manage') && !session.house?.time_zone;
 
-/** Call it after a change that may give the house another zone. If it fails, the zone stays until the next reload. */
-export async function rereadZone(): Promise<void> {
+/** Call it after a change that may give the house another zone or menu. If it fails, they stay until the next reload. */
+export async function rereadHouse(): Promise<void> {
   const account = await given(client.GET('/api/v1/account')).catch(() => undefined);
-  const zone = account?.organizations.find((house) => house.organization === organization())?.time_zone;
-  if (!zone || !session.house) return;
-  session.house.time_zone = zone;
-  setHouseZone(zone);
+  const now = account?.organizations.find((house) => house.organization === organization());
+  if (!now || !session.house) return;
+  Object.assign(session.house, { time_zone: now.time_zone, uses: now.uses });
+  setHouseZone(now.time_zone ?? undefined);
   store(WHO, account);
 }
 

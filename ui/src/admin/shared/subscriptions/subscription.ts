@@ -9,8 +9,11 @@ export type SeasonTicket = Schemas['SeasonTicket'];
 type Dated = { starts_at: string; zone?: string | null };
 
 export const pathOf = (id: string) => ({ params: { path: { package: id } } });
-export const readSubscriptions = async (): Promise<Subscription[]> =>
-  (await given(client.GET('/api/v1/packages'))).items;
+/** With the passes. */
+export const readSubscriptions = (of: { event?: string } = {}): Promise<Subscription[]> =>
+  every((page) => given(client.GET('/api/v1/packages', { params: { query: { ...page, ...of } } })));
+export const readWithoutPasses = async (): Promise<Subscription[]> =>
+  (await readSubscriptions()).filter(({ pass }) => !pass);
 
 export const readSeasonTickets = (of: { order?: string; customer?: string; package?: string }) =>
   every(

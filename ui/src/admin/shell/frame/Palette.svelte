@@ -40,7 +40,8 @@
   });
 
   const fits = (text: string) => has(text, words);
-  const pages: Hit[] = entriesFor(viewer()).flatMap((entry) => (tabsOf(entry, viewer()) ?? [entry]).map(({ address, label }) => ({ href: hrefOf(address), name: tellStaff(label), more: label === entry.label ? '' : tellStaff(entry.label), also: address === 'programme' || address === 'subscriptions' || address === 'post' || address === 'memberships' || address === 'funds' ? tell(`palette.also.${address}`) : address ? '' : tell('palette.also.today') })));
+  const withAll = { ...viewer(), uses: undefined };
+  const pages: Hit[] = entriesFor(withAll).flatMap((entry) => (tabsOf(entry, withAll) ?? [entry]).map(({ address, label }) => ({ href: hrefOf(address), name: tellStaff(label), more: label === entry.label ? '' : tellStaff(entry.label), also: address === 'programme' || address === 'subscriptions' || address === 'post' || address === 'memberships' || address === 'funds' ? tell(`palette.also.${address}`) : address ? '' : tell('palette.also.today') })));
   const settings: Hit[] = settingsFor(viewer()).flatMap((setting) =>
     setting.pages.map(({ href, title, also }) => ({ href, name: title, more: tellStaff('nav.settings'), also: `${also} ${setting.title}` })),
   );

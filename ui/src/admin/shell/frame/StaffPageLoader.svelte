@@ -10,7 +10,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { t } from 'texts:base';
-  import { awaitsZone, rereadZone } from '$admin/shared/session/session.svelte';
+  import { awaitsZone, rereadHouse } from '$admin/shared/session/session.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
 
   let props: { place: Place; id: string } = $props();
@@ -22,7 +22,7 @@
       loaded.set(place, module);
       return module;
     });
-  const page = untrack(awaitsZone) ? rereadZone().then(() => loading) : loading;
+  const page = untrack(awaitsZone) ? rereadHouse().then(() => loading) : loading;
 </script>
 
 {#await page}

@@ -14,6 +14,7 @@ const pages: Record<Address, () => Promise<PageModule>> = {
   'front-of-house': () => import('$admin/door/front-of-house/FrontOfHousePage.svelte'),
   attendees: () => import('$admin/door/attendees/AttendeeListPage.svelte'),
   programme: () => import('$admin/catalogue/programme/Programme.svelte'),
+  'programme/import': () => import('$admin/imports/tickets/TicketImportPage.svelte'),
   event: () => import('$admin/catalogue/events/Event.svelte'),
   dates: () => import('$admin/catalogue/showtimes/Dates.svelte'),
   prices: () => import('$admin/catalogue/prices/Prices.svelte'),

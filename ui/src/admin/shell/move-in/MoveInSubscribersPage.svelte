@@ -6,10 +6,10 @@
   import { Query } from '$admin/kit/query.svelte';
   import type { Link } from '$admin/imports/lists/list-kind';
   import SubscriberImportWizard from '$admin/subscriptions/subscriber-import/SubscriberImportWizard.svelte';
-  import { readSubscriptions } from '$admin/shared/subscriptions/subscription';
+  import { readWithoutPasses } from '$admin/shared/subscriptions/subscription';
 
   let { back }: { id: string; back: Link } = $props();
-  const running = Query.of(async () => (await readSubscriptions()).filter(({ home }) => home));
+  const running = Query.of(async () => (await readWithoutPasses()).filter(({ home }) => home));
 </script>
 
 <Head title={t('renew.import')} {back} />

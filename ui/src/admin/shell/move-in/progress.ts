@@ -3,7 +3,7 @@ import { client, given } from '$lib/api/client';
 import { readSchemes } from '$admin/shared/subscriptions/read-memberships';
 import { everybody } from '$admin/subscriptions/renewal/renewal-figures';
 import { readRenewal } from '$admin/subscriptions/renewal/renewal';
-import { readSubscriptions } from '$admin/shared/subscriptions/subscription';
+import { readWithoutPasses } from '$admin/shared/subscriptions/subscription';
 
 export const STEPS = ['customers', 'tickets', 'subscribers', 'members'] as const;
 export type Step = (typeof STEPS)[number];
@@ -18,7 +18,7 @@ export async function readProgress(organization: string): Promise<Progress> {
   const [customers, { tickets, untold }, subscriptions, schemes] = await Promise.all([
     countCustomers({}),
     given(client.GET('/api/v1/organizations/{organization}/imports', { params: { path: { organization } } })),
-    readSubscriptions(),
+    readWithoutPasses(),
     readSchemes(),
   ]);
   const running = subscriptions.filter(({ home }) => home);

@@ -2,6 +2,8 @@
 <script lang="ts">
   import { has } from '$admin/kit/fold';
   import Head from '$admin/shared/navigation/Head.svelte';
+  import { unusedBy } from '$admin/shared/navigation/menu';
+  import { hrefOf, mayOpen } from '$admin/shared/navigation/places';
   import { viewer } from '$admin/shared/session/session.svelte';
   import { GROUPS, type PageName, type Setting, settingsFor } from '$admin/shared/navigation/setting-list';
   import { READERS, type Summary } from './setting-values';
@@ -12,7 +14,20 @@
   const summaries: Partial<Record<PageName, Summary>> = $state({});
   let search = $state('');
   const all = $derived(settingsFor(viewer()));
-  const found = $derived(all.flatMap(rowIfFound));
+  const unused = $derived(
+    unusedBy(viewer())
+      .filter((name) => mayOpen(name, viewer()))
+      .map((name) => ({
+        group: 'unused',
+        name,
+        title: t(`settings.unused.${name}`),
+        about: t(`settings.unused.${name}.more`),
+        tag: undefined,
+        href: hrefOf(name),
+      }))
+      .filter(({ title, about }) => has(`${title} ${about}`, search)),
+  );
+  const found = $derived([...all.flatMap(rowIfFound), ...unused]);
 
   /** The row has the value of the setting's first page and the titles of the others. It leads to the page that was found. */
   function rowIfFound({ group, title, pages }: Setting) {
@@ -53,7 +68,7 @@
   />
 </Head>
 <div class="groups">
-  {#each GROUPS as group (group)}
+  {#each [...GROUPS, 'unused'] as const as group (group)}
     {@const settings = found.filter((setting) => setting.group === group)}
     {#if settings.length}
       <section class="card">

@@ -13,7 +13,7 @@
     const types = (await playing()).flatMap(({ showtime }) =>
       showtime.price_tiers.flatMap((tier) => tier.ticket_types ?? []),
     );
-    const found = types.filter(({ id, hidden }) => hidden || atFirst.includes(id));
+    const found = types.filter(({ id, hidden, desk_only }) => (hidden && !desk_only) || atFirst.includes(id));
     return new Map([
       ...atFirst.map((id) => [id, t('mem.types.unused')] as const),
       ...found.map(({ id, name }) => [id, name] as const),

@@ -65,6 +65,9 @@
     {#if isRunning && membership.cancelled && until}
       <span class="tag warn"><Filled text={t('mem.cancelled')} day={calendarDay(until)} /></span>
     {/if}
+    {#if membership.visits}
+      <strong data-visits>{t('mem.visits.left', { left: membership.visits_left ?? 0, n: membership.visits })}</strong>
+    {/if}
     {#if starts && until}<Exact text="{calendarDay(starts)} – {calendarDay(until)}" />{/if}
     {#if number}<span class="dim">{t('mem.number')} <Exact text={number} /></span>{/if}
     {#if isOnOrder}

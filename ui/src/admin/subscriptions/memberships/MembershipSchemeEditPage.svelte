@@ -11,11 +11,12 @@
   import { isUnratedScheme } from '$admin/catalogue/extras/missing-vat-rate';
   import Head from '$admin/shared/navigation/Head.svelte';
   import Field from '$admin/kit/Field.svelte';
-  import { MEMBERSHIP_MONTHS_MAX, PLACES_PER_ORDER_MAX } from '$admin/kit/limits';
+  import { MEMBERSHIP_MONTHS_MAX, PLACES_PER_ORDER_MAX, VISITS_MAX } from '$admin/kit/limits';
   import Loaded from '$admin/kit/Loaded.svelte';
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { currencies, houseCurrency } from '$admin/shared/books/currencies';
+  import { rereadHouse } from '$admin/shared/session/session.svelte';
   import { Catalogue } from '$admin/catalogue/promo-codes/catalogue.svelte';
   import { benefitsOf } from './benefit-text';
   import HiddenTicketTypePicker from './HiddenTicketTypePicker.svelte';
@@ -49,6 +50,13 @@
     void saved.reload();
   }
 
+  /** A card's visits are usually paid for in full with the card. */
+  function setCard(isCard: boolean): void {
+    if (!draft) return;
+    draft.isCard = isCard;
+    if (isCard && !hasAllowance(draft)) Object.assign(draft, { discount: 'percent', value: '100', waivesFees: true });
+  }
+
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (!draft || work.busy) return;
@@ -62,6 +70,7 @@
         await given(
           client.PATCH('/api/v1/membership-schemes/{scheme}', { params, headers: { 'if-match': version }, body }),
         );
+      if (isNew) await rereadHouse();
       go('/admin/memberships');
     });
   }
@@ -154,6 +163,18 @@
       </section>
       <section class="slip stack">
         <h2>{t('mem.benefits')}</h2>
+        <label class="check">
+          <input type="checkbox" bind:checked={() => !!draft?.isCard, setCard} />{t('mem.visits.card')}
+        </label>
+        {#if draft.isCard}
+          <Field
+            label={t('mem.visits')}
+            inputmode="numeric"
+            hint={t('mem.visits.hint')}
+            wrong={wrong('visits', t('mem.whole', { max: VISITS_MAX })) || wrong('benefit', t('mem.visits.benefit'))}
+            bind:value={draft.visits}
+          />
+        {/if}
         <div class="fields">
           <label class="field">
             <span>{t('mem.discount')}</span>

@@ -21,7 +21,8 @@ export function benefitsOf(scheme: Scheme): string {
   ];
   if (!all.length) return t('mem.gets.nothing');
   const except = discount && excluded?.length ? ` ${t('mem.gets.except', { n: excluded.length })}` : '';
-  return t('mem.gets', { what: list(all) }) + except;
+  const visits = scheme.tickets_in_all ? ` ${t('mem.gets.visits', { n: scheme.tickets_in_all })}` : '';
+  return t('mem.gets', { what: list(all) }) + visits + except;
 }
 
 export const termsOf = ({ price, months: n = 12 }: Scheme): string =>

@@ -2,7 +2,7 @@
 import type { Schemas } from '$lib/api/client';
 import { isRateWrong, wholeOf } from '$admin/catalogue/extras/extra';
 import { isUnratedScheme } from '$admin/catalogue/extras/missing-vat-rate';
-import { MEMBERSHIP_MONTHS_MAX, PLACES_PER_ORDER_MAX } from '$admin/kit/limits';
+import { MEMBERSHIP_MONTHS_MAX, PLACES_PER_ORDER_MAX, VISITS_MAX } from '$admin/kit/limits';
 import { amountOf, rateOf, rateText, textOf } from '$admin/kit/money/amounts';
 
 export const DISCOUNTS = ['none', 'percent', 'amount', 'fixed'] as const;
@@ -21,13 +21,15 @@ export type Draft = {
   discount: (typeof DISCOUNTS)[number];
   value: string;
   tickets: string;
+  isCard: boolean;
+  visits: string;
   excluded: string[];
   types: string[];
   waivesFees: boolean;
   hasCompanion: boolean;
   isOffered: boolean;
 };
-export type Fault = 'name' | 'price' | 'vat' | 'months' | 'value' | 'tickets';
+export type Fault = 'name' | 'price' | 'vat' | 'months' | 'value' | 'tickets' | 'visits' | 'benefit';
 
 function discountDraft({ discount }: Body): Pick<Draft, 'discount' | 'value'> {
   if (discount?.basis_points) return { discount: 'percent', value: rateText(discount.basis_points) };
@@ -47,6 +49,8 @@ export const draftOf = (scheme: Body & { vat_rate_chosen?: boolean }, usualCurre
   months: String(scheme.months ?? 12),
   ...discountDraft(scheme),
   tickets: String(scheme.tickets_per_performance ?? 2),
+  isCard: !!scheme.tickets_in_all,
+  visits: String(scheme.tickets_in_all ?? 10),
   excluded: [...(scheme.excluded_events ?? [])],
   types: [...(scheme.ticket_types ?? [])],
   waivesFees: !!scheme.waives_fees,
@@ -78,6 +82,7 @@ export function readDraft(draft: Draft): { body: Body; faults: Fault[] } {
     wholeOf(draft.months, MEMBERSHIP_MONTHS_MAX),
     wholeOf(draft.tickets, PLACES_PER_ORDER_MAX),
   ];
+  const visits = draft.isCard ? wholeOf(draft.visits, VISITS_MAX) : undefined;
   const checks: [Fault, boolean][] = [
     ['name', !draft.name.trim()],
     ['months', !months],
@@ -85,6 +90,8 @@ export function readDraft(draft: Draft): { body: Body; faults: Fault[] } {
     ['vat', isSold && isRateWrong(draft)],
     ['value', discount === undefined],
     ['tickets', hasAllowance(draft) && !tickets],
+    ['visits', draft.isCard && !visits],
+    ['benefit', draft.isCard && !hasAllowance(draft)],
   ];
   const body = {
     name: draft.name.trim(),
@@ -97,6 +104,7 @@ export function readDraft(draft: Draft): { body: Body; faults: Fault[] } {
     excluded_events: discount ? draft.excluded : [],
     ticket_types: draft.types,
     tickets_per_performance: tickets || undefined,
+    tickets_in_all: visits || null,
     waives_fees: draft.waivesFees,
     free_companion: draft.hasCompanion,
     offered: draft.isOffered,

@@ -6,7 +6,7 @@
   import { PACKAGE_SHOWTIMES_MAX } from '$admin/kit/limits';
   import type { Listed } from '$admin/shared/showtimes/programme';
   import { wallOf } from '$admin/kit/time/wall';
-  import { DATES_MIN } from './subscription-form';
+  import { DATES_MIN } from '$admin/catalogue/packages/subscription-form';
   import { startOf } from '$admin/shared/subscriptions/subscription';
   import { t } from 'texts:admin+admin-subscriptions';
 

@@ -56,7 +56,7 @@
 {#if tickets.length}
   <section class="card" data-season-tickets>
     <header>
-      <h2>{t('subs.tickets.n', { n: tickets.length })}</h2>
+      <h2>{t(tickets.every(({ pass }) => pass) ? 'subs.pass.tickets.n' : 'subs.tickets.n', { n: tickets.length })}</h2>
       <span role="status">{done}</span>
     </header>
     {#if work.problem}<div class="in"><Refusal problem={work.problem} /></div>{/if}
@@ -93,14 +93,15 @@
               >
                 {t('subs.ask.card')}
               </button>
-              <button
-                class="button"
-                type="button"
-                aria-describedby="season-{id}"
-                onclick={() => (asks = { ticket, kind: next })}
-              >
-                {t(`subs.ask.${next}`)}
-              </button>
+              <!-- Ending only gives up the right to renew, which a pass does not have. -->
+              {#if !ticket.pass}<button
+                  class="button"
+                  type="button"
+                  aria-describedby="season-{id}"
+                  onclick={() => (asks = { ticket, kind: next })}
+                >
+                  {t(`subs.ask.${next}`)}
+                </button>{/if}
             </div>
           {/if}
           {#each evenings.filter(({ status, starts_at }) => status === 'passed_on' && Date.parse(starts_at) > Date.now() - OVER_MS) as evening (evening.ticket)}

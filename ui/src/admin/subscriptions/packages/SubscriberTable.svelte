@@ -11,7 +11,7 @@
   import { houseLanguage } from '$admin/shared/session/session.svelte';
   import { t } from 'texts:admin-subscriptions';
 
-  let { tickets }: { tickets: SeasonTicket[] } = $props();
+  let { tickets, kind }: { tickets: SeasonTicket[]; kind: 'subs' | 'subs.pass' } = $props();
   const PAGE = 50;
   let search = $state('');
   const sorted = $derived(
@@ -29,15 +29,15 @@
       class="input"
       type="search"
       autocomplete="off"
-      aria-label={t('subs.find')}
-      placeholder={t('subs.find')}
+      aria-label={t(`${kind}.find`)}
+      placeholder={t(`${kind}.find`)}
       bind:value={search}
     />
   </div>
   <DataTable
-    columns={[t('subs.subscriber'), t('subs.seat'), t('subs.band'), t('subs.state'), t('subs.order')]}
+    columns={[t(`${kind}.subscriber`), t(`${kind}.seat`), t('subs.band'), t('subs.state'), t('subs.order')]}
     rows={found}
-    empty={t('subs.find.none')}
+    empty={t(`${kind}.find.none`)}
     pageSize={PAGE}
   >
     {#snippet row(one)}
@@ -54,7 +54,7 @@
       </tr>
     {/snippet}
   </DataTable>
-{:else}<div class="in dim">{t('subs.tickets.none')}</div>{/if}
+{:else}<div class="in dim">{t(`${kind}.tickets.none`)}</div>{/if}
 
 <style>
   .filters input {

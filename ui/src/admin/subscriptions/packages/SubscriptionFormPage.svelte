@@ -14,6 +14,7 @@
   import PresaleFields from '$admin/catalogue/presales/PresaleFields.svelte';
   import type { Listed } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
+  import { rereadHouse } from '$admin/shared/session/session.svelte';
   import PackageShowtimePicker from './PackageShowtimePicker.svelte';
   import PackageShowtimeList from './PackageShowtimeList.svelte';
   import {
@@ -26,7 +27,7 @@
     gapsOf,
     patchOf,
     rowsOf,
-  } from './subscription-form';
+  } from '$admin/catalogue/packages/subscription-form';
   import SubscriptionPriceTable from './SubscriptionPriceTable.svelte';
   import SubscriptionShareTable from './SubscriptionShareTable.svelte';
   import { changeSubscription, type Subscription } from '$admin/shared/subscriptions/subscription';
@@ -109,7 +110,10 @@
     await work.do(async () => {
       const { id } = saved
         ? await changeSubscription(saved.id, patchOf(before, body))
-        : await once.send((headers) => given(client.POST('/api/v1/packages', { headers, body })));
+        : await once.send((headers) =>
+            given(client.POST('/api/v1/packages', { headers, body: { ...body, pass: false } })),
+          );
+      if (!saved) await rereadHouse();
       go(`/admin/subscription/${last ? `${last.id}?view=next&to=${id}` : id}`, !saved);
     });
   }

@@ -6,13 +6,13 @@
   import DataTable from '$admin/kit/DataTable.svelte';
   import Loaded from '$admin/kit/Loaded.svelte';
   import { Query } from '$admin/kit/query.svelte';
-  import SubscriptionSaleBadge from './SubscriptionSaleBadge.svelte';
-  import { readSubscriptions, spanOf, type Subscription } from '$admin/shared/subscriptions/subscription';
+  import SubscriptionSaleBadge from '$admin/catalogue/packages/SubscriptionSaleBadge.svelte';
+  import { readWithoutPasses, spanOf, type Subscription } from '$admin/shared/subscriptions/subscription';
   import { t } from 'texts:admin+admin-subscriptions';
 
   const endOf = ({ dates }: Subscription) => dates.at(-1)?.starts_at ?? '';
   const subscriptions = Query.of(async () =>
-    (await readSubscriptions()).sort((a, b) => endOf(b).localeCompare(endOf(a))),
+    (await readWithoutPasses()).sort((a, b) => endOf(b).localeCompare(endOf(a))),
   );
 
   function priceRange({ prices }: Subscription): string {

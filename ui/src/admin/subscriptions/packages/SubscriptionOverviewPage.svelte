@@ -1,4 +1,4 @@
-<!-- One subscription: its figures, its subscribers on the plan or as a list, and opening or closing its sales. -->
+<!-- One subscription or pass: its figures, its subscribers on the plan or as a list, and opening or closing its sales. -->
 <script lang="ts">
   import { client, given } from '$lib/api/client';
   import { locale, money, sum } from '$lib/i18n/format';
@@ -19,7 +19,7 @@
   import PackageShowtimeList from './PackageShowtimeList.svelte';
   import { LiveSubscription } from './live-seats.svelte';
   import SubscriptionSeatMap from './SubscriptionSeatMap.svelte';
-  import SubscriptionSaleBadge from './SubscriptionSaleBadge.svelte';
+  import SubscriptionSaleBadge from '$admin/catalogue/packages/SubscriptionSaleBadge.svelte';
   import SubscriberTable from './SubscriberTable.svelte';
   import {
     changeSubscription,
@@ -38,12 +38,19 @@
   // svelte-ignore state_referenced_locally
   const live = new LiveSubscription(id);
   const work = new Work();
-  const back = may('manage') ? { href: '/admin/subscriptions', name: t('nav.packages') } : undefined;
   const sold = Query.of(() => readSeasonTickets({ package: id }));
   const tickets = $derived(sold.value);
   let asks: 'on_sale' | 'closed' | 'delete' | undefined = $state();
 
   const { subscription, house } = $derived(live);
+  const isPass = $derived(!!subscription?.pass);
+  /** The start of the keys of texts that differ for a pass. */
+  const kind = $derived(isPass ? 'subs.pass' : 'subs');
+  const parent = $derived(
+    isPass
+      ? { href: `/admin/event/${subscription?.dates[0]?.event}#event-more`, name: subscription?.dates[0]?.title ?? '' }
+      : { href: '/admin/subscriptions', name: t('nav.packages') },
+  );
   const hasPlan = $derived(!!house?.count);
   const showsList = $derived(new URLSearchParams(here.query).get('view') === 'list');
   const current = $derived(tickets?.filter(({ state }) => state !== 'ended') ?? []);
@@ -60,7 +67,7 @@
   async function confirm(): Promise<void> {
     if (asks === 'delete') {
       await given(client.DELETE('/api/v1/packages/{package}', pathOf(id)));
-      go('/admin/subscriptions', true);
+      go(parent.href, true);
     } else live.subscription = await changeSubscription(id, { state: asks });
     asks = undefined;
   }
@@ -79,16 +86,18 @@
 {#if subscription && tickets && (house || live.problem)}
   {@const { name, dates, prices, problem, on_sale_from: from, on_sale_until: until } = subscription}
   {@const isOnSale = subscription.state === 'on_sale'}
-  <Head title={name} {back} state={subscription.state}>
+  <Head title={name} back={may('manage') ? parent : undefined} state={subscription.state}>
     {#snippet sub()}<SubscriptionSaleBadge {subscription} /> <Exact text={spanOf(dates)} />{/snippet}
     {#if may('manage')}
-      <a class="button" href="/admin/subscriptions/{id}">{t('subs.edit')}</a>
-      {#if active.length}<ListExportButton
+      <a class="button" href={isPass ? parent.href : `/admin/subscriptions/${id}`}>{t(`${kind}.edit`)}</a>
+      {#if active.length && !isPass}<ListExportButton
           path="/api/v1/packages/{id}/subscribers.csv"
           label={t('subs.export')}
           {work}
         />{/if}
-      {#if active.length}<a class="button" href="/admin/subscription/{id}?view=next">{t('subs.carry_over')}</a>{/if}
+      {#if active.length && !isPass}<a class="button" href="/admin/subscription/{id}?view=next">
+          {t('subs.carry_over')}
+        </a>{/if}
       <button
         class="button"
         class:main={!isOnSale}
@@ -102,20 +111,20 @@
         {t('subs.sell')}
       </a>{/if}
   </Head>
-  <SubscriptionTabs {id} current="tickets" />
+  {#if !isPass}<SubscriptionTabs {id} current="tickets" />{/if}
   {#if work.problem}<Refusal problem={work.problem} />
   {:else if problem || (subscription.state === 'on_sale' && subscription.sale === 'unavailable')}<div
       class="note warn"
       data-problem
     >
-      <p><strong>{t('subs.problem')}</strong><br />{problem ?? t('subs.problem.other')}</p>
+      <p><strong>{t(`${kind}.problem`)}</strong><br />{problem ?? t('subs.problem.other')}</p>
     </div>{/if}
   {#if live.problem && subscription.home}<Refusal problem={live.problem} retry={() => location.reload()} />{/if}
   <dl class="figures">
     <div>
-      <dt>{t('subs.tickets')}</dt>
+      <dt>{t(`${kind}.tickets`)}</dt>
       <dd data-sold>{count(active.length)}</dd>
-      <dd>{t('subs.subscribers', { n: new Set(active.map(({ customer, order }) => customer ?? order)).size })}</dd>
+      <dd>{t(`${kind}.subscribers`, { n: new Set(active.map(({ customer, order }) => customer ?? order)).size })}</dd>
     </div>
     <div>
       <dt>{t('subs.available')}</dt>
@@ -123,7 +132,7 @@
       <dd>{t('subs.available.more', { n: includedDates(subscription).length })}</dd>
     </div>
     <div>
-      <dt>{t('subs.value')}</dt>
+      <dt>{t(`${kind}.value`)}</dt>
       <dd><Exact text={prices[0] ? money(sum(paid, prices[0].price.currency)) : '–'} /></dd>
       <dd>{t('subs.value.more')}</dd>
     </div>
@@ -137,7 +146,7 @@
   <div class="split">
     <section class="card">
       <header>
-        <h2>{t('subs.tickets')}</h2>
+        <h2>{t(`${kind}.tickets`)}</h2>
         {#if hasPlan}
           <div class="either push">
             <button type="button" aria-pressed={!showsList} onclick={() => go(here.path, true)}>
@@ -153,7 +162,7 @@
           {live}
           {house}
           tickets={current}
-        />{:else}<SubscriberTable {tickets} />{/if}
+        />{:else}<SubscriberTable {tickets} {kind} />{/if}
     </section>
     <div class="stack">
       <section class="slip">
@@ -174,7 +183,9 @@
           <dt>{t('subs.resale.title')}</dt>
           <dd>{t(subscription.resale ? 'subs.resale.on' : 'subs.resale.off')}</dd>
         </dl>
-        <p class="small dim">{t(subscription.continuing ? 'subs.continuing.on' : 'subs.one_season')}</p>
+        {#if !isPass}<p class="small dim">
+            {t(subscription.continuing ? 'subs.continuing.on' : 'subs.one_season')}
+          </p>{/if}
         <div class="row">
           <a class="button" href="/subscriptions/{id}" target="_blank">{t('subs.public')}</a>
           {#if may('manage') && !tickets.length}<button
@@ -182,7 +193,7 @@
               type="button"
               onclick={() => (asks = 'delete')}
             >
-              {t('subs.do.delete')}
+              {t(`${kind}.do.delete`)}
             </button>{/if}
         </div>
       </section>
@@ -192,7 +203,7 @@
   {#if asks}
     <ActionDialog
       title={t(`subs.sure.${asks}`, { name })}
-      does={t(`subs.do.${asks}`)}
+      does={t(asks === 'delete' ? `${kind}.do.delete` : `subs.do.${asks}`)}
       grave={asks === 'delete'}
       run={confirm}
       onno={() => (asks = undefined)}
@@ -200,7 +211,7 @@
       <p>
         {asks === 'on_sale' && from && Date.parse(from) > Date.now()
           ? t('subs.sure.later', { when: at(from) })
-          : t(`subs.sure.${asks}.more`)}
+          : t(asks === 'closed' ? `${kind}.sure.closed.more` : `subs.sure.${asks}.more`)}
       </p>
     </ActionDialog>
   {/if}

@@ -5,7 +5,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import { amountOf } from '$admin/kit/money/amounts';
   import DataTable from '$admin/kit/DataTable.svelte';
-  import { type Form, keyOf, type Row, singleSum } from './subscription-form';
+  import { type Form, keyOf, type Row, singleSum } from '$admin/catalogue/packages/subscription-form';
   import { priceName, type Subscription } from '$admin/shared/subscriptions/subscription';
   import { t } from 'texts:admin-subscriptions';
 

@@ -3,7 +3,7 @@
   import { money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import type { Listed } from '$admin/shared/showtimes/programme';
-  import { type Form, keyOf } from './subscription-form';
+  import { type Form, keyOf } from '$admin/catalogue/packages/subscription-form';
   import { priceName, startOf, type Subscription } from '$admin/shared/subscriptions/subscription';
   import { t } from 'texts:admin-subscriptions';
 

@@ -7,7 +7,7 @@
   import Head from '$admin/shared/navigation/Head.svelte';
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { readSubscriptions, spanOf, type Subscription } from '$admin/shared/subscriptions/subscription';
+  import { readWithoutPasses, spanOf, type Subscription } from '$admin/shared/subscriptions/subscription';
   import { everybody } from './renewal-figures';
   import RolloverLeftOutList from './RolloverLeftOutList.svelte';
   import { type Outcome, readRenewal, renewalLink, rollOver } from './renewal';
@@ -19,7 +19,7 @@
   const work = new Work();
   let result: Outcome | undefined = $state.raw();
 
-  const following = Query.of(readSubscriptions);
+  const following = Query.of(readWithoutPasses);
   const wanted = $derived(new URLSearchParams(here.query).get('to'));
   const later = $derived(following.value?.filter(canFollow));
   const from = untrack(() => subscription.id);

@@ -1,4 +1,4 @@
-// The subscription form: its state, validation and request bodies.
+// The form of a subscription or a pass: its state, validation and request bodies.
 import type { Schemas } from '$lib/api/client';
 import { listed } from '$domain/seat-map/tiers';
 import { commonest } from '$admin/catalogue/showtimes/commonest';
