@@ -49,7 +49,8 @@ impl State {
         let groups = showtime.details.only_for().iter().unique();
         let (passes, schemes): (Vec<_>, Vec<_>) = groups.partition(|group| matches!(group, PresaleGroup::Package(_)));
         let allowed = schemes.into_iter().map(people).fold(passes.into_iter().map(people).sum(), u32::max);
-        let taken = who.customer.map_or(0, |customer| self.places_of_customer(showtime, customer, replacing));
+        let customer = who.customer.and_then(|id| self.customer(id));
+        let taken = customer.map_or(0, |customer| self.places_of_customer(showtime, customer.id, replacing));
         (allowed > 0).then(|| allowed.saturating_sub(taken))
     }
 

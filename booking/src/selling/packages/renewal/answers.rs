@@ -83,7 +83,8 @@ pub(super) fn give_up(state: &mut State, cx: &mut Context, right: &SeatRight) {
     waitlist::offer_seats_of(state, cx, right);
     // A pause may have been carried over already.
     let is_pause = right.state == RightState::Paused && state.follows(rules_version::FOLLOWING_RIGHTS);
-    let own = right.customer.filter(|_| is_pause).into_iter().flat_map(|id| state.rights_of_customer(id));
+    let customer = right.customer.filter(|_| is_pause).and_then(|id| state.customer(id));
+    let own = customer.into_iter().flat_map(|customer| state.rights_of_customer(customer.id));
     let later = own.filter(|later| later.id == rollover::id_after(right, later.package));
     for later in later.filter(|later| state.choices(later, true, cx.now_ms).end).cloned().collect::<Vec<_>>() {
         give_up(state, cx, &SeatRight { is_continuing: false, ..SeatRight::clone(&later) });

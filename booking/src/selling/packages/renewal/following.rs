@@ -62,7 +62,9 @@ impl SeatRight {
 
     /// Its customer's season tickets in its package that renew no right.
     fn other_purchases<'s>(&self, state: &'s State) -> impl Iterator<Item = &'s Arc<SeasonTicket>> {
-        let bought = self.customer.into_iter().flat_map(|id| state.season_tickets_of_customer(id));
+        // The right may name a record that has been merged into another since.
+        let customer = self.customer.and_then(|id| state.customer(id));
+        let bought = customer.into_iter().flat_map(|customer| state.season_tickets_of_customer(customer.id));
         bought.filter(|one| one.seat.package == self.package && one.seat.right.is_none())
     }
 

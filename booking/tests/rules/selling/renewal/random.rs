@@ -255,12 +255,7 @@ impl Story {
         self.since.remove(&*buyer.email);
         let has_replaced = self.theatre.rights().iter().any(|one| one.state == RightState::Kept(order.id));
         let is_due = right.state == RightState::Open && right.origin != Origin::Waitlist && right.seats.len() <= 2;
-        assert!(
-            has_replaced || !is_due,
-            "{right:?} is still offered after {order:?} {:?} {:?}",
-            self.theatre.state().season_tickets_of_customer(right.customer?).collect_vec(),
-            self.theatre.state().rights_of_customer(right.customer?).collect_vec()
-        );
+        assert!(has_replaced || !is_due, "{right:?} is still offered");
         has_replaced.then_some("sold instead")
     }
 
