@@ -8408,8 +8408,10 @@ export interface components {
             sells_gifts?: boolean | null;
             /** @description Whether a membership is on sale. Read only. */
             sells_memberships?: boolean | null;
-            /** @description Whether a package is on sale or soon will be. Read only. */
+            /** @description Whether a package other than a pass is on sale or soon will be. Read only. */
             sells_packages?: boolean | null;
+            /** @description The same for passes. Read only. */
+            sells_passes?: boolean | null;
             /** @description Whether a fund is open. Read only. */
             takes_donations?: boolean | null;
             texts?: components["schemas"]["Texts"];
@@ -11659,6 +11661,8 @@ export interface components {
             role: components["schemas"]["Role"];
         };
         Membership: {
+            /** @description The language in whose alphabet it sorts people, such as `de`. */
+            language: string;
             name: string;
             organization: string;
             /** @description `true` if the organization takes payments on site at another cash register; otherwise absent. */
@@ -12768,6 +12772,8 @@ export interface components {
              * @description In basis points; only for an extra or a membership.
              */
             vat_rate?: number | null;
+            /** @description `true` if the extra is for all showtimes of that event; otherwise absent. */
+            whole_event?: boolean | null;
         };
         OrderOptions: {
             /** @description The valid ones. */
@@ -13665,14 +13671,15 @@ export interface components {
             fees: components["schemas"]["Fee"][];
             taxes: components["schemas"]["Tax"][];
         };
-        /** @description A price that is open now. */
+        /** @description A price that is open now, or follows one that has only a date. */
         PriceStep: {
             further: components["schemas"]["Money"];
             /**
              * Format: int32
-             * @description How many tickets are left at this price; absent for the last.
+             * @description How many tickets are left at this price, if it has a number of them.
              */
             left?: number | null;
+            price: components["schemas"]["Money"];
             total: components["schemas"]["Money"];
             until?: components["schemas"]["Time"] | null;
         };
@@ -14098,7 +14105,7 @@ export interface components {
             amount: components["schemas"]["Money"];
             /** @description The code of a voucher. */
             code?: string | null;
-            /** @description `voucher`, `package`, `membership`, `free_places`, `waived_difference`, `price_promise` or `other`. Treat any further reason as `other`. */
+            /** @description `voucher`, `package`, `pass`, `membership`, `free_places`, `waived_difference`, `price_promise` or `other`. Treat any further reason as `other`. */
             reason: string;
         };
         Refund: {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 
 const VALUE = String.raw`\b(?:money|time|minutes)\(`;
 /** In a text by itself, or put into one. */
-const BARE = [new RegExp(String.raw`(?<![=\w$])\{[^{}<]*?${VALUE}`), new RegExp(String.raw`\b(?:say|tell)\('[\w.]+', \{[^{}]*${VALUE}`)];
+const BARE = [new RegExp(String.raw`(?<![=\w$])\{[^{}<]*?${VALUE}`), new RegExp(String.raw`\b(?:say|tell|t)\('[\w.]+', \{[^{}]*${VALUE}`)];
 
 test('no page shows a sum or a time that would be translated', () => {
   const sources = import.meta.glob('../../**/*.svelte', { query: '?raw', import: 'default', eager: true }) as Record<string, string>;

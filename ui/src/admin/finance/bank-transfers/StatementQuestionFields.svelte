@@ -15,6 +15,11 @@
   let direction: 'in' | 'mixed' | undefined = $state();
   let outgoing: number[] = $state([]);
 
+  function describe(number: number): string {
+    const line = lines.get(number);
+    return line ? [money(line.amount), line.payer, line.text].filter(Boolean).join(' · ') : '…';
+  }
+
   function answerDirection(): void {
     onanswer({ outgoing: direction === 'in' ? 'none' : outgoing.join(',') });
   }
@@ -51,11 +56,9 @@
     <fieldset>
       <legend>{t('bank.ask.outgoing')}</legend>
       {#each unsigned as number (number)}
-        {@const line = lines.get(number)}
-        {@const about = line ? [money(line.amount), line.payer, line.text].filter(Boolean).join(' · ') : '…'}
         <label class="check">
           <input type="checkbox" value={number} bind:group={outgoing} onchange={answerDirection} />
-          <Exact text={t('bank.import.line', { line: number, why: about })} />
+          <Exact text={t('bank.import.line', { line: number, why: describe(number) })} />
         </label>
       {/each}
     </fieldset>
