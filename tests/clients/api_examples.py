@@ -432,6 +432,8 @@ def widget(api: Client, event: str) -> None:
     element = re.findall(r"<(\w+-\w+) ", html)[0]
     expect((200, True), (script[0], element.encode() in script[2]), f"the script that defines <{element}>")
     expect((200, True), (link[0], b"Twelfth Night" in link[2]), "the widget's link")
+    programme = take(page, "List the programme", "html")
+    expect([element], re.findall(r"<(\w+-\w+) ", programme), "the element that lists the programme")
     take(page, "Content security policy", "indented")
 
 

@@ -102,6 +102,8 @@ def rest_of_python_client(demo: Demo, folder: Path, showtime: str) -> None:
         get = operation(f"{file.parent.name}.{file.stem}")
         parameters = inspect.signature(get).parameters.values()
         needed = {one.name for one in parameters if one.default is one.empty} - {"client"}
+        # This list takes one of two filters, which OpenAPI cannot say.
+        needed |= {"showtime"} if file.stem == "get_attendees" else set()
         if needed <= ids.keys():
             answer = get(client=usher, **{name: ids[name] for name in needed})
             # Some need a session, or something that the demo has not set up. Only a WebSocket cannot be asked for at all.

@@ -145,7 +145,9 @@ class House:
         preview = self.post(f"/orders/{order['id']}/invoices/preview", body)
         invoice = self.post(f"/orders/{order['id']}/invoices", body)
         times = dict.fromkeys(("issued_at", "due_at"))
-        expect((invoice | times, []), (preview["invoice"] | times, preview["missing"]), "the preview")
+        # Only an invoice that has been issued is open or paid.
+        document = {name: value for name, value in invoice.items() if name not in ("state", "unpaid")}
+        expect((document | times, []), (preview["invoice"] | times, preview["missing"]), "the preview")
         return Document(self, invoice)
 
     def documents(self, order):

@@ -26,6 +26,8 @@ pub struct ShowtimeView {
     voucher: Option<Box<str>>,
     /// The codes in the terms of those places. After an exchange, there can be several.
     codes: BTreeMap<VoucherId, Box<str>>,
+    /// In a view from `for_places`: the price of the next ticket, by tier and type, of each type that has steps.
+    steps: BTreeMap<(u16, u16), i64>,
 }
 
 impl ShowtimeView {
@@ -35,7 +37,16 @@ impl ShowtimeView {
         let showtime = state.showtime(id)?.clone();
         let (prices, number) = (showtime.details.prices.clone(), showtime.prices_version);
         let event = state.event(showtime.event)?.clone();
-        Some(Self { showtime, plan, event, prices, prices_version: number, voucher: None, codes: BTreeMap::new() })
+        Some(Self {
+            showtime,
+            plan,
+            event,
+            prices,
+            prices_version: number,
+            voucher: None,
+            codes: BTreeMap::new(),
+            steps: BTreeMap::new(),
+        })
     }
 
     pub fn title(&self) -> &str {
@@ -55,15 +66,28 @@ impl ShowtimeView {
         let voucher = places.voucher().and_then(|id| state.voucher(id)).map(|v| v.code.clone());
         let ids = places.terms.iter().flatten().filter_map(Terms::voucher).chain(places.voucher());
         let codes = ids.filter_map(|id| Some((id, state.voucher(id)?.code.clone()))).collect();
-        Some(Self { prices, prices_version: places.prices, voucher, codes, ..view })
+        let mut steps = BTreeMap::new();
+        for (tier, types) in (0..).zip(prices.tiers.iter().map(|tier| &tier.types)) {
+            let with_steps = (0..).zip(types).filter(|(_, of)| of.steps().next().is_some());
+            steps.extend(
+                with_steps.map(|(nth, of)| ((tier, nth), state.price_now(&view.showtime, tier, of, state.now_ms()))),
+            );
+        }
+        Some(Self { prices, prices_version: places.prices, voucher, codes, steps, ..view })
     }
 
-    /// Whether this view can be reused for the places: they have the same plan and prices, and no voucher or terms.
+    /// What the next ticket of a type costs before fees, if it has steps.
+    pub fn step_price(&self, tier: u16, ticket_type: u16) -> Option<i64> {
+        self.steps.get(&(tier, ticket_type)).copied()
+    }
+
+    /// Whether this view can be reused for the places: they have the same plan and prices, and no voucher, terms or steps.
     pub fn matches(&self, places: &PricedPlaces) -> bool {
         self.prices_version == places.prices
             && self.plan.id == places.plan
             && places.voucher().is_none()
             && places.terms.is_none()
+            && !self.prices.has_steps()
     }
 
     pub(crate) fn code(&self, voucher: VoucherId) -> Option<&str> {

@@ -84,7 +84,8 @@ fn type_choices<'a>(
         return Vec::new();
     }
     let choices = offered.map(|(index, kind)| {
-        let price = if index == line.ticket_type { line.price } else { kind.price_at(at_ms) };
+        let next = || view.step_price(line.tier, index).unwrap_or_else(|| kind.price_at(at_ms));
+        let price = if index == line.ticket_type { line.price } else { next() };
         let total = if price == 0 { 0 } else { prices.ticket_total(line.tier, index, price) };
         let price = MoneyJson::new(total, places.currency);
         TypeChoice { id: &kind.id, name: &kind.name, description: &kind.description, price }

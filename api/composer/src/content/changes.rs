@@ -66,7 +66,7 @@ impl OrderContext<'_> {
         Some(content)
     }
 
-    pub(super) fn showtime_changed(&self, change: &ScheduleMessage, to: &str) -> Option<EmailContent> {
+    pub(super) fn showtime_changed(&self, change: &ScheduleMessage, to: &str, told_at_ms: u64) -> Option<EmailContent> {
         let view = self.showtimes.iter().find(|view| view.showtime.id == change.showtime)?;
         let details = &view.showtime.details;
         let is_current = match change.kind {
@@ -86,6 +86,10 @@ impl OrderContext<'_> {
                 && (t.is_paid_for() || (change.kind == ScheduleChange::Cancelled && !self.order.was_exchanged(t)))
                 && (is_for_buyer || is_held_by(t, to))
         };
+        let earlier = self.order.refunds.iter().filter(|refund| refund.requested_at_ms <= told_at_ms);
+        let was_left = |ticket: &Ticket| earlier.clone().all(|refund| !refund.tickets.contains(&ticket.id));
+        let any_was_left = self.order.tickets.iter().any(|ticket| concerns(ticket) && was_left(ticket));
+        let concerns = |ticket: &Ticket| concerns(ticket) && (was_left(ticket) || !any_was_left);
         let first = self.order.tickets.iter().find(|ticket| concerns(ticket)).filter(|_| is_current)?;
         let mut content = if is_for_buyer {
             let refunds = if change.kind == ScheduleChange::Cancelled { None } else { self.refund_section(concerns) };
@@ -101,7 +105,11 @@ impl OrderContext<'_> {
             && change.kind == ScheduleChange::Cancelled
             && evenings().any(concerns)
             && evenings().any(|one| one.is_valid() && !concerns(one));
-        let (heading, card_stays) = (self.texts.termination.subscription, self.texts.season.card_stays);
+        let (heading, card_stays) = if self.has_only_passes() {
+            (self.formatter.texts.card.pass_heading, self.texts.season.pass_stays)
+        } else {
+            (self.texts.termination.subscription, self.texts.season.card_stays)
+        };
         let card = keeps_card.then(|| Section { heading, lines: vec![card_stays.to_owned()], link: None });
         if let Some(choice) = view.showtime.choice.as_ref().filter(|_| is_for_buyer) {
             return Some(EmailContent { refunds: card, ..self.with_choice(content, view, choice) });

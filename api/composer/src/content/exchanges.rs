@@ -28,7 +28,9 @@ impl OrderContext<'_> {
         let has_card = exchange
             .new_tickets(&self.order)
             .any(|ticket| ticket.holder.is_none() && self.order.share_of(ticket).is_some());
-        content.before.extend(has_card.then(|| self.texts.season.card_follows.to_owned()));
+        let follows =
+            if self.has_only_passes() { self.texts.season.pass_follows } else { self.texts.season.card_follows };
+        content.before.extend(has_card.then(|| follows.to_owned()));
         if exchange.new_tickets(&self.order).any(|ticket| self.order.share_of(ticket).is_some()) {
             // Below one evening, the price of the whole season would read like a new charge.
             (content.totals, content.below_total) = (Vec::new(), Vec::new());

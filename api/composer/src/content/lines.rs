@@ -43,12 +43,18 @@ impl OrderContext<'_> {
             let details = self.state.showtime(id).map(|showtime| (showtime.event, &showtime.details));
             let (event, details) = details?;
             let own = self.order.extras().filter(|(_, _, extra)| extra.showtime == id && extra.collected.is_none());
-            let left = own.map(|(nth, line, _)| (line, self.order.left_of_line(nth))).filter(|(_, left)| *left > 0);
+            let own: Vec<_> = own.collect();
+            let has_date = own.iter().any(|(.., extra)| extra.is_for_event.is_none());
+            let left = own
+                .into_iter()
+                .map(|(nth, line, _)| (line, self.order.left_of_line(nth)))
+                .filter(|(_, left)| *left > 0);
             let names: Vec<String> = left.map(|(line, left)| self.line_name(line, left)).collect();
-            let when = self.formatter.format_showtime(details);
+            let when = has_date.then(|| self.formatter.format_showtime(details));
             let title = fill(self.texts.lines.extras, &[("event", &self.state.event(event)?.details.title)]);
-            let lines = [vec![when], names, vec![self.texts.lines.collect.to_owned()]].concat();
-            (lines.len() > 2).then(|| Card { title, lines, ..Card::default() })
+            let has_any = !names.is_empty();
+            let lines = when.into_iter().chain(names).chain([self.texts.lines.collect.to_owned()]).collect();
+            has_any.then(|| Card { title, lines, ..Card::default() })
         };
         let memberships = self.gift_membership_cards().chain(self.membership_withdrawal_cards().into_iter().flatten());
         self.order.showtimes().into_iter().filter_map(card).chain(memberships).collect()

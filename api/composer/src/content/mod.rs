@@ -241,7 +241,7 @@ impl EmailContent {
             MessageKind::TicketTransferred(_, ticket, generation) => order(&|o| {
                 Some(o.transferred(o.order.ticket(*ticket).filter(|t| t.is_valid() && t.generation == *generation)?))
             }),
-            MessageKind::Showtime(change) => order(&|o| o.showtime_changed(change, to)),
+            MessageKind::Showtime(change) => order(&|o| o.showtime_changed(change, to, message.created_at_ms)),
             MessageKind::BankTransfer(_, event) => order(&|o| o.transfer(*event)),
             MessageKind::Exchanged(_, nth) => order(&|o| o.exchanged(message, *nth)),
             MessageKind::ExchangeFailed(_) => order(&|o| o.exchange_failed()),

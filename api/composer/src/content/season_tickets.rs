@@ -49,12 +49,9 @@ impl OrderContext<'_> {
             seats.first().and_then(|seat| self.state.venue(seat.venue)).map(|venue| venue.details.name.to_string());
         let places = seats.iter().map(|seat| self.formatter.format_season_seat(&self.order, &self.showtimes, seat));
         let evenings = self.formatter.format_evenings(self.state, &self.order, &self.showtimes, seats);
-        Card {
-            title: package.details.name.to_string(),
-            lines: venue.into_iter().chain(places).collect(),
-            dates: evenings,
-            ..Card::default()
-        }
+        let mut lines: Vec<String> = venue.into_iter().chain(places).collect();
+        lines.dedup();
+        Card { title: self.state.package_title(package), lines, dates: evenings, ..Card::default() }
     }
 
     fn package_rules(&self, package: &Package, seats: &[&SeasonSeat]) -> Vec<String> {

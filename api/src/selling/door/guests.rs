@@ -6,7 +6,7 @@ use axum::extract::State as AxumState;
 use booking::command::{AddGuests, Guest, Payload as _};
 use booking::ids::{OrderId, ShowtimeId};
 use booking::selling::orders::{BookingReference, Order, Ticket};
-use booking::{Position, Proposal, Request, State, limits};
+use booking::{Position, Proposal, Rejection, Request, State, limits};
 use documents::showtime_view::ShowtimeView;
 use search::names;
 use serde::{Deserialize, Serialize};
@@ -125,9 +125,14 @@ struct AddedJson {
 fn read_line(line: &str) -> (String, u32) {
     let is_separator = |c: char| c.is_whitespace() || ",;:()\"".contains(c);
     let number = |word: &str| word.trim_matches(['x', 'X', '×']).parse::<u32>().ok();
-    let line = line.trim_matches(is_separator);
-    let with_others =
-        line.rsplit_once('+').and_then(|(name, others)| Some((name, number(others.trim())?.saturating_add(1))));
+    // A list may have bullets, or be numbered.
+    let is_numbering = |(first, _): &(&str, &str)| first.trim().parse::<u32>().is_ok();
+    let line = line.split_once(". ").filter(is_numbering).map_or(line, |(_, rest)| rest);
+    let line = line.trim_start_matches([' ', '-', '–', '*', '•']).trim_matches(is_separator);
+    let with_others = line
+        .rsplit_once('+')
+        .or_else(|| line.rsplit_once(" plus "))
+        .and_then(|(name, others)| Some((name, number(others.trim())?.saturating_add(1))));
     let last = || line.rsplit_once(is_separator).and_then(|(name, last)| Some((name, number(last)?)));
     let first = || line.split_once(is_separator).and_then(|(first, name)| Some((name, number(first)?)));
     let (name, tickets) = with_others.or_else(last).or_else(first).unwrap_or((line, 1));
@@ -205,7 +210,10 @@ pub(crate) async fn add(
         let request = Request { actor, ..Request::from_node(command.into_command()) };
         let proposal = Proposal { at_ms: state.stamp_at(now_ms), request };
         let reply = state.apply(Position { index: copy.index() + 1, offset: 0 }, &proposal).reply;
-        reply.map(|_| with_places(&state, showtime, lines)).map_err(|refusal| Problem::rejected(&refusal, None))
+        match reply {
+            Ok(_) | Err(Rejection::NotEnoughPlaces { .. }) => Ok(with_places(&state, showtime, lines)),
+            Err(refusal) => Err(Problem::rejected(&refusal, None)),
+        }
     });
     ApiResponse::ok(&Box::pin(outcome).await??)
 }

@@ -152,6 +152,15 @@ async fn a_pasted_guest_list_is_previewed_and_adds_nobody_twice() {
          ada lovelace 1 listed, 17 1 unreadable, Fat Band 45 no_room, Gus 0 unreadable"
     );
     assert_eq!(club.attendees("").await["total"], 0);
+    for (text, expected) in [
+        ("- Lisa plus 1", json!(["Lisa", 2, "added"])),
+        ("12. Dr. No (2)", json!(["Dr. No", 2, "added"])),
+        ("Big Crew +90", json!(["Big Crew", 91, "no_room"])),
+    ] {
+        let alone = json!({"text": text, "reason": "Band", "preview": true});
+        let line = call(&club.node, "POST", &path, &alone).await.expect(200)["lines"][0].take();
+        assert_eq!(json!([line["name"], line["tickets"], line["outcome"]]), expected);
+    }
 
     body["preview"] = json!(false);
     assert_eq!(call(&club.node, "POST", &path, &body).await.expect(200), preview);

@@ -135,6 +135,16 @@ async fn a_rush_sells_each_step_exactly_once() {
 }
 
 #[tokio::test]
+async fn a_basket_offers_another_ticket_type_at_its_open_step() {
+    let festival = Festival::open().await;
+    let types = json!([{"id": "adult", "name": "Adult", "price": euros(4_000)},
+        {"id": "child", "name": "Child", "price": euros(2_000), "early_prices": [{"tickets": 1, "price": euros(500)}]}]);
+    festival.set_types(types).await.expect(200);
+    let hold = festival.hold(0, &json!({"places": ["1-1"]})).await.expect(201);
+    assert_eq!(hold["places"][0]["ticket_types"][1]["price"], euros(500));
+}
+
+#[tokio::test]
 async fn a_step_needs_an_end_and_a_lower_price() {
     let festival = Festival::open().await;
     for (step, reason) in [
@@ -192,6 +202,34 @@ async fn a_pass_has_one_name_and_one_code_and_the_door_says_which_pass_it_is() {
     assert_eq!(rows.collect::<Vec<_>>(), vec![json!(["Zoe Abbott", "Weekend"]); 2]);
     let text = notices(node, "Weekend").await.pop().unwrap().1.to_lowercase();
     assert!(["subscri", "season", "renew"].iter().all(|word| !text.contains(word)), "{text}");
+}
+
+#[tokio::test]
+async fn a_pass_saves_what_its_page_has_said_and_uses_no_step() {
+    let festival = Festival::open().await;
+    let types = json!([{"id": "adult", "name": "Adult", "price": euros(4_500),
+        "early_prices": [{"tickets": 1, "price": euros(3_500)}]}]);
+    festival.set_types(types).await.expect(200);
+    let hold = festival.hold_passes(&festival.add_pass().await, 1).await;
+    assert_eq!(
+        json!([hold["total"]["amount"], hold["receipt"]["discount"]["amount"]]),
+        json!([6_000, 3_500 + 4_500 - 6_000])
+    );
+    assert_eq!(festival.hold(0, &standing(1)).await.expect(201)["total"]["amount"], 3_500);
+}
+
+#[tokio::test]
+async fn a_cancelled_day_is_told_in_the_words_of_a_pass_and_for_the_tickets_that_are_left() {
+    let festival = Festival::open().await;
+    let order = festival.sell(&festival.hold_passes(&festival.add_pass().await, 2).await, Value::Null).await;
+    festival.refund(&order, 0).await;
+    let change = json!({"showtimes": [{"id": festival.days[0], "patch": {"state": "cancelled"}}], "refunds": "full"});
+    let preview = call(&festival.node, "POST", "showtime-changes/preview", &change).await.expect(200);
+    let text = preview["email"]["text"].as_str().unwrap();
+    assert!(
+        text.contains("Your pass stays valid") && !text.contains("Subscription") && !text.contains("2 ×"),
+        "{text}"
+    );
 }
 
 #[tokio::test]

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::catalogue::Showtime;
-use crate::catalogue::prices::places::PricedPlaces;
+use crate::catalogue::prices::places::{Line, PricedPlaces};
 use crate::catalogue::prices::{Prices, TicketType};
 use crate::command::rejection::{Conflict, Rejection, Violation};
 use crate::ids::ShowtimeId;
@@ -18,13 +18,19 @@ pub(super) type TypeKey = (ShowtimeId, u32, u16, u16, i64);
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct TypeCounts(ChunkMap<TypeKey, u32>);
 
+fn key(showtime: ShowtimeId, places: &PricedPlaces, line: &Line) -> TypeKey {
+    // The dates of a package belong to no step, whatever their list price.
+    let price = if places.has_shares() { i64::MAX } else { line.price };
+    (showtime, places.prices, line.tier, line.ticket_type, price)
+}
+
 pub(super) fn of_places(showtime: ShowtimeId, places: &PricedPlaces) -> impl Iterator<Item = (TypeKey, u32)> {
-    places.lines().map(move |line| ((showtime, places.prices, line.tier, line.ticket_type, line.price), line.quantity))
+    places.lines().map(move |line| (key(showtime, places, line), line.quantity))
 }
 
 fn of_ticket(order: &Order, ticket: &Ticket) -> Option<(TypeKey, u32)> {
-    let (part, line) = (order.part_of(ticket)?, ticket.line(order)?);
-    Some(((part.showtime, part.places.prices, line.tier, line.ticket_type, line.price), 1))
+    let part = order.part_of(ticket)?;
+    Some((key(part.showtime, &part.places, ticket.line(order)?), 1))
 }
 
 /// The places of an order that awaits payment, or else its tickets. A returned ticket may be taken back, so it counts.

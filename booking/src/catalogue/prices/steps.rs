@@ -28,7 +28,7 @@ impl TicketType {
 }
 
 impl Prices {
-    pub(super) fn has_steps(&self) -> bool {
+    pub fn has_steps(&self) -> bool {
         self.tiers.iter().flat_map(|tier| &tier.types).any(|ticket_type| ticket_type.steps().next().is_some())
     }
 }

@@ -13,7 +13,7 @@ use super::{Package, PackageDates, PackageSeats, ResolvedPrice, SeasonSeat, Seat
 use crate::catalogue::plans::Plan;
 use crate::catalogue::prices::places::{PricedPlaces, Unit};
 use crate::catalogue::prices::terms::{self, PackageShare};
-use crate::catalogue::prices::{Prices, quotas};
+use crate::catalogue::prices::{Prices, TicketType, quotas};
 use crate::catalogue::{Showtime, blocks, showtimes};
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Access, Actor, HoldPackage, Overrides, PlaceHold};
@@ -161,6 +161,7 @@ pub(super) fn price_date(
     party: &[Chosen<'_>],
     ids: &[SeasonSeat],
     places: Vec<TicketPlace>,
+    single_price: impl Fn(u16, &TicketType) -> i64,
 ) -> Result<PricedDate, Rejection> {
     let (showtime, details) = (date.showtime, &date.showtime.details);
     let prices = with_own_types(&details.prices, all_prices);
@@ -168,7 +169,7 @@ pub(super) fn price_date(
         let (tier, _) = showtime.tier_of(date.inventory.plan().category_of(place)?)?;
         let (ticket_type, found) = chosen.price.entered.type_in(prices.tier(tier)?)?;
         let amount = *chosen.price.shares.get(date.nth)?;
-        let mut unit = Unit::new(place, tier, ticket_type, found.price);
+        let mut unit = Unit::new(place, tier, ticket_type, single_price(tier, found).max(amount).min(found.price));
         unit.terms.share = Some(PackageShare { season_ticket: seat.id, amount, single: found.price.max(amount) });
         Some(unit)
     };
@@ -279,7 +280,11 @@ fn prepare(
         .collect();
     let mut evenings = Vec::with_capacity(seats.dates.len());
     for date in &seats.dates {
-        let one = price_date(date, &prices, &party, &ids, places_on(&seats, date, &party)?)?;
+        // A pass is sold beside the day tickets, so its saving is measured against what they cost now.
+        let single_price = |tier, of: &TicketType| {
+            package.details.is_pass.map_or(of.price, |()| state.price_now(date.showtime, tier, of, state.now_ms()))
+        };
+        let one = price_date(date, &prices, &party, &ids, places_on(&seats, date, &party)?, single_price)?;
         quotas::check(state, date.showtime, &[&one.places], None)?;
         resale::check_prices(state, [(date.showtime.id, &one.places)])?;
         evenings.push(one);

@@ -256,6 +256,13 @@ impl State {
         self.package(id).map_or("", |package| &package.details.name)
     }
 
+    /// Its name, and for a pass also its event's title, because "Weekend pass" alone does not say for what.
+    pub fn package_title(&self, package: &Package) -> String {
+        let PackageDetails { name, showtimes, is_pass, .. } = &package.details;
+        let event = is_pass.and(showtimes.first()).and_then(|id| Some(self.event_title(self.showtime(*id)?.event)));
+        event.filter(|title| !name.contains(title)).map_or_else(|| name.to_string(), |title| format!("{title}: {name}"))
+    }
+
     pub fn is_pass(&self, id: PackageId) -> bool {
         self.package(id).is_some_and(|package| package.details.is_pass.is_some())
     }

@@ -55,6 +55,8 @@ type Saved = {
 export const savedSelection = (key: string): Saved => stored<Saved>(`usher.seats.${key}`, {}, visit);
 const saveSelection = (key: string, saved: Saved) => store(`usher.seats.${key}`, saved, visit);
 const seatsIn = (lines: Line[]): number[] => lines.flatMap(({ seat }) => seat ?? []);
+const typeNames = (lines: Line[]): string[] =>
+  lines.flatMap(({ type, quantity }) => Array<string>(quantity).fill(type.name));
 
 export class Selection {
   party: Party = $state.raw({});
@@ -183,7 +185,8 @@ export class Selection {
     this.countQuotas();
     // Nobody was coming while there was no ticket type to choose.
     const known = saved.people?.length ? saved.people : isTimed ? savedSelection(event).people : undefined;
-    const coming = withSuggested(this.house.tiers, (known ?? lastParty() ?? ['', '']).slice(0, this.most));
+    const ordered = this.unpaid[0] && typeNames(linesOf(this.house, this.unpaid[0]));
+    const coming = withSuggested(this.house.tiers, (known ?? ordered ?? lastParty() ?? ['', '']).slice(0, this.most));
     const party = partyOf(this.types, chosen ? coming : withinQuotas(this.types, coming));
     [this.spaces, this.goesWithout] = [spaces, !!saved.goesWithout];
     this.party = withinSpaces(this.types, spaces && !known ? withCompanion(this.types, party) : party, spaces);
@@ -257,10 +260,7 @@ export class Selection {
   /** Chooses what a hold has. */
   adopt(hold: Hold): void {
     this.lines = linesOf(this.house, hold);
-    this.party = partyOf(
-      this.types,
-      this.lines.flatMap(({ type, quantity }) => Array<string>(quantity).fill(type.name)),
-    );
+    this.party = partyOf(this.types, typeNames(this.lines));
   }
 
   /** Without a hold, its seats stay the buyer's until the feed reports them released: they must not look lost. */

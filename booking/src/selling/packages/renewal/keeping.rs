@@ -72,7 +72,7 @@ fn prepare(
             .places_of_party(right, date, &party)
             .map_or_else(|| holding::places_on(&seating.seats, date, &party), Ok)?;
         let from_block = from_block(state, right, date, &places);
-        let one = holding::price_date(date, &seating.prices, &party, &seats, places)?;
+        let one = holding::price_date(date, &seating.prices, &party, &seats, places, |_, of| of.price)?;
         resale::check_prices(state, [(date.showtime.id, &one.places)])?;
         evenings.push(PricedDate { from_block, ..one });
     }
