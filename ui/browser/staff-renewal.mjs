@@ -91,7 +91,9 @@ export const staffRenewal = (demo) => ({
       await page.locator('[data-cell]').first().focus();
       await hold(page, 1);
       await page.getByRole('combobox', { name: 'Name' }).fill('Ben Okri');
-      await page.getByRole('option', { name: 'Ben Okri' }).click();
+      // An address that is only typed finds the offer too.
+      if (replaces) await page.getByRole('option', { name: 'Ben Okri' }).click();
+      else await page.getByRole('textbox', { name: /^E-mail/ }).fill('Ben.Arrears@example.org');
       const question = page.locator('[data-open-offer]').getByLabel('This sale replaces the offer');
       assert.ok(await question.isChecked());
       await question.setChecked(replaces);

@@ -54,6 +54,7 @@
     return () => observer.disconnect();
   });
   let naming = $state(false);
+  let typedOffer: { hasUnseenOffer: () => Promise<boolean> } | undefined = $state();
   let isAdding = $state(false);
   // svelte-ignore state_referenced_locally
   const linesOffer = new LinesOffer(sale);
@@ -120,12 +121,13 @@
     scrollTo(0, 0);
     void focus();
   }
-  function sell(letsIn: boolean): void {
+  async function sell(letsIn: boolean): Promise<void> {
+    if (typedOffer && (await typedOffer.hasUnseenOffer())) return;
     if (!sale.busy) sale.letsIn = letsIn;
     void sale.sell();
   }
   function sellToOther(): void {
-    sale.buyer.isOtherPerson = true;
+    [sale.buyer.isOtherPerson, sale.replacesOffer] = [true, undefined];
     void sale.sell();
   }
   export async function askName(): Promise<void> {
@@ -136,7 +138,7 @@
 </script>
 
 <svelte:window onresize={() => (windowHeight = innerHeight)} />
-<form class="stack" style:--head-height="{headHeight}px" style:--next-height="{nextHeight}px" style:--bill-height="{billHeight}px" onsubmit={(e) => { e.preventDefault(); sell(letsInFirst); }}>
+<form class="stack" style:--head-height="{headHeight}px" style:--next-height="{nextHeight}px" style:--bill-height="{billHeight}px" onsubmit={(e) => { e.preventDefault(); void sell(letsInFirst); }}>
   <Step number={3} at={step} title={word('desk.pay')}>
     <button class="button quiet" type="button" onclick={askName}>{word('desk.name')}<kbd aria-hidden="true">N</kbd></button>
   </Step>
@@ -162,7 +164,7 @@
   {/if}
   {#if sale.buyer.customer && seasonHolds.length}
     {#await import('$admin/subscriptions/renewal/DeskOpenOfferField.svelte') then { default: OpenOffer }}
-      {#key sale.buyer.customer}<OpenOffer customer={sale.buyer.customer} holds={seasonHolds} onanswer={(replaces) => (sale.replacesOffer = replaces)} />{/key}
+      {#key sale.buyer.customer}<OpenOffer buyer={{ customer: sale.buyer.customer }} holds={seasonHolds} onanswer={(replaces) => (sale.replacesOffer = replaces)} />{/key}
     {/await}
   {/if}
   {#if sale.hasLostCredit && !payment.parts.some(({ method }) => method === 'gift')}<p class="note warn" role="alert">{word('desk.credit.lost')}</p>{/if}
@@ -176,6 +178,12 @@
     <NameField label={say('form.name')} required={sale.needsName} bind:this={name} bind:value={() => sale.buyer.name, (text) => setBuyer(sale, renamed(sale.buyer, text))} onfocus={() => (naming = true)} onpick={pick} />
     <label class="field"><span>{say('form.phone')} <span class="dim">{say('optional')}</span></span><input type="tel" maxlength="64" autocomplete="off" bind:value={() => sale.buyer.phone, (text) => setContact(sale.buyer, 'phone', text)} onfocus={() => (naming = true)} /></label>
     <label class="field"><span>{say('form.email')} <span class="dim">{say('optional')}</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={() => sale.buyer.email, (text) => setContact(sale.buyer, 'email', text)} onfocus={() => (naming = true)} /></label>
+    <!-- The sale goes to whoever has the typed address, and can replace their offer just the same. -->
+    {#if !sale.buyer.customer && !sale.buyer.isOtherPerson && seasonHolds.length}
+      {#await import('$admin/subscriptions/renewal/DeskOpenOfferField.svelte') then { default: OpenOffer }}
+        <OpenOffer bind:this={typedOffer} buyer={{ email: sale.buyer.email }} holds={seasonHolds} onanswer={(replaces) => (sale.replacesOffer = replaces)} />
+      {/await}
+    {/if}
     <label class="field"><span>{word('desk.language')}</span><select bind:value={sale.buyer.language}>{#each new Set([...Object.keys(LANGUAGES), sale.buyer.language]) as code (code)}<option value={code}>{languageName(code)}</option>{/each}</select></label>
     <CallerRecord caller={sale.buyer} onanswers={(answers) => (sale.buyer.answers = answers)} />
   {/if}
