@@ -20,6 +20,7 @@
   <strong><Filled text={t('withdraw.refund')} sum={money(effect.refund)} /></strong>
   {#if effect.off_invoice}<Filled text={t('withdraw.off_invoice.part')} sum={money(effect.off_invoice)} />
   {:else}{t('withdraw.refund.way')}{/if}
+  {t('withdraw.refund.by_hand')}
 {/if}
 {#if effect?.set_off}
   <Filled

@@ -76,6 +76,9 @@
             <p>
               {#if notice.state === 'open'}
                 {t(`notices.why.${notice.obstacle ?? (notice.proved ? 'ready' : 'unconfirmed')}`)}
+                {#if notice.obstacle === 'needs_decision' && notice.contract === 'subscription'}{t(
+                    'notices.why.end_seats',
+                  )}{/if}
                 {#if notice.effect}<WithdrawalEffectText {notice} />{/if}
               {:else if notice.refund_due}<Filled text={t('notices.why.due')} sum={money(notice.refund_due)} />
               {:else}<span class="tag">{t(`notices.${notice.state}`)}</span>
@@ -152,7 +155,11 @@
     onno={() => (asks = undefined)}
   >
     <WithdrawalDeclaration {notice} />
-    <p><strong><Filled text={t('withdraw.refund')} sum={money(sum)} /></strong> {t('withdraw.refund.way')}</p>
+    <p>
+      <strong><Filled text={t('withdraw.refund')} sum={money(sum)} /></strong>
+      {t('withdraw.refund.way')}
+      {t('withdraw.refund.by_hand')}
+    </p>
     <p>{t('notices.refund.sure')}</p>
   </ActionDialog>
 {:else if asks}
