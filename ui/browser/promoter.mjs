@@ -17,7 +17,7 @@ export const promoter = (demo) => ({
     await phone.getByRole('term').filter({ hasText: 'Takings' }).waitFor();
     await phone.getByRole('row', { name: /^Adult 2 0 0 €/ }).waitFor();
     await phone.getByRole('row', { name: /^Total 3 0 0 €/ }).waitFor();
-    for (const name of [/^Refunds €0.00/, /^The house’s fees/, /^VAT and other/, /^Net from tickets €/])
+    for (const name of [/^Refunds and write-offs €0.00/, /^The house’s fees/, /^VAT and other/, /^Net from tickets €/])
       await phone.getByRole('row', { name }).waitFor();
     await look(phone, 'figures');
     await phone.emulateMedia({ media: 'print' });

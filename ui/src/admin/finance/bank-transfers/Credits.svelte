@@ -14,7 +14,7 @@
   import AnswerQuestion from './DuplicateTransferCard.svelte';
   import ConfirmAmount from './TransferAmountConfirmDialog.svelte';
   import CorrectCredit from './BankCreditCorrectDialog.svelte';
-  import { type Decision, decisionsFor, openDoubt } from './credits';
+  import { type Decision, decisionsFor, namesInvoice, openDoubt } from './credits';
   import Decide from './Decide.svelte';
   import Doubt from './BankCreditDoubtText.svelte';
   import IgnoreCredits from './BankCreditIgnoreDialog.svelte';
@@ -50,6 +50,7 @@
 
   function stateOf(credit: Credit): string {
     const doubt = openDoubt(credit);
+    if (!doubt && credit.state === 'unmatched' && namesInvoice(credit)) return word('bank.is.to_assign');
     return word(doubt ? `bank.doubt.${doubt}` : (`bank.is.${credit.payout ? 'payout' : credit.state}` as BankKey));
   }
   const needsCheck = ({ state, unconfirmed }: Credit) => unconfirmed && state === 'to_return';

@@ -45,6 +45,9 @@
   {#if decision === 'assign'}
     <ChooseOrder {credit} bind:chosen={order} />
     <p role="status">{#if order && suggestionFor(credit, order)?.recorded}{word('bank.assign.recorded')}{:else if order && !transferDue(order)}<Filled text={word(credit.doubt === 'returned' || suggestionFor(credit, order)?.nothing_due ? 'bank.assign.nothing_due' : 'bank.assign.settled')} amount={money(amount)} />{:else if order}<TransferEffect {order} amount={amount.amount} />{/if}</p>
+    {#if order?.balance?.unpaid_written_off.amount}
+      <p class="note warn" data-written-off><span><Filled text={word('bank.assign.written_off')} amount={money(order.balance.unpaid_written_off)} /> <a href="/admin/order/{order.id}">{word('bank.assign.open_order')}</a></span></p>
+    {/if}
   {:else if decision === 'ignore' && credit.suggestions?.length}
     <div class="note warn"><p>{word('bank.ignore.suggested')}</p>{#each credit.suggestions as suggestion (suggestion.order)}<Suggestion {suggestion} />{/each}</div>
   {:else if !openDoubt(credit)}

@@ -10,6 +10,7 @@
   import { signedAmount, totals } from './credit-lists';
   import BankCreditMatchReason from './BankCreditMatchReason.svelte';
   import BankCreditVerdictText from './BankCreditVerdictText.svelte';
+  import { namesInvoice } from './credits';
   import { TONES } from './state-colours';
   import { t } from 'texts:admin-bank';
 
@@ -42,7 +43,9 @@
         </th>
         <td class="whole">
           <span class="tag {TONES[line.outcome] ?? ''}">
-            {t(doubt ? `bank.doubt.${doubt}` : `bank.will.${line.outcome}`)}
+            {#if doubt}{t(`bank.doubt.${doubt}`)}
+            {:else if line.outcome === 'unmatched' && namesInvoice(line)}{t('bank.is.to_assign')}
+            {:else}{t(`bank.will.${line.outcome}`)}{/if}
           </span>
           {line.orders
             .map(({ booking_reference: reference, buyer }) => (buyer ? t('bank.order.of', { name: buyer }) : reference))

@@ -45,3 +45,7 @@ export function candidates(credit: Credit, orders: Order[]): Order[] {
   const isOther = (order: Order) => !credit.orders.some(({ id }) => id === order.id);
   return [...new Map(orders.map((order) => [order.id, order])).values()].filter((order) => (transferDue(order)?.currency === currency || takesTransfers(order, currency) || (credit.doubt === 'returned' && takesReturned(order, currency)) || suggestionFor(credit, order)) && isOther(order)).sort((a, b) => likeness(b) - likeness(a));
 }
+
+/** Its order is known then, though Usher has left it to staff to assign the money. */
+export const namesInvoice = ({ suggestions }: Pick<Schemas['BankCredit'], 'suggestions'>): boolean =>
+  !!suggestions?.some(({ invoice }) => invoice);

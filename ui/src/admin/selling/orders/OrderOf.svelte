@@ -221,7 +221,8 @@
   <Returned returned={refund?.returned} hidesDeducted {isStale} {isDisputed} />
   <Resold preview={refund} />
   {#if refund?.amount.amount && isDisputed}<p>{word('owed.goes.disputed')}</p>
-  {:else if refund?.returned.deducted.amount && order?.balance?.charged_back.amount}<p>{word('owed.goes.charged_back')}</p>{/if}
+  {:else if refund?.returned.deducted.amount && order?.balance?.charged_back.amount}<p>{word('owed.goes.charged_back')}</p>
+  {:else if refund?.returned.deducted.amount && order?.balance?.unpaid_written_off.amount && !order.unpaid?.amount}<p><Filled text={word('owed.goes.written_off')} amount={isStale ? '–' : money(refund.returned.deducted)} /></p>{/if}
 {/snippet}
 
 {#if problem}
