@@ -223,6 +223,16 @@ export const festivalShop = (demo) => ({
     await says(page, 'Three days out: 1 visit left.');
     await page.locator('[data-total]', { hasText: '€40.00' }).waitFor();
     await look(page, 'visit-booking');
+
+    await call('POST', `/showtimes/${dates[1]}/holds`, { ...standing(1), customer });
+    await page.reload();
+    await says(page, 'Three days out: 0 visits left.');
+    await page.getByRole('button', { name: 'Add to basket' }).click();
+    await page.getByText('No visits left: buy another card').click();
+    await page.getByRole('button', { name: 'Add Three days out' }).click();
+    await says(page, 'It starts straight away. If you already have one, you keep what’s left on it.');
+    // Only two tickets for a date are covered, and they have one already.
+    await page.getByRole('button', { name: 'Pay €130.00' }).waitFor();
   },
 
   'festival shop: a widget without an event lists the programme, and leads into booking and back': async () => {

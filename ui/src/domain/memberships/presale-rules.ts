@@ -35,7 +35,8 @@ export function presaleFor({ presales = [] }: Sale, member: Member | undefined, 
 /** One for each scheme: the period that lasts longest, since each renewal is a membership of its own. Visit cards run
  * beside each other, so each with visits left is there too. */
 export function cardsOf(memberships: Membership[]): Membership[] {
-  const rank = ({ state, valid_until }: Membership) => `${Number(isValid(state))} ${valid_until}`;
+  const rank = ({ state, visits_left, valid_until }: Membership) =>
+    `${Number(isValid(state))} ${Number(visits_left !== 0)} ${valid_until}`;
   const sorted = [...memberships].sort((a, b) => rank(b).localeCompare(rank(a)));
   return sorted.filter(
     (one) => (one.visits_left && isValid(one.state)) || one === sorted.find(({ scheme }) => scheme === one.scheme),

@@ -36,8 +36,14 @@
   const without = $derived(singles.filter(({ hold }) => !hold.joining));
   const members = $derived(people.filter((person) => currentMemberships(person).length));
   const isPricedForMember = $derived(without.some(({ tickets }) => tickets.some((one) => one.member_benefit)));
+  /** A household keeps its choice of whose membership to book with. */
+  const isUsedUp = $derived(
+    people.length === 1 &&
+      members.length === 1 &&
+      currentMemberships(members[0]).every((card) => card.visits && !card.visits_left),
+  );
   const offered = $derived(
-    members.length || isPricedForMember
+    (members.length && !isUsedUp) || isPricedForMember
       ? []
       : schemes.filter(({ price }) => price.currency === singles[0]?.hold.total.currency),
   );
@@ -122,7 +128,10 @@
 
 {#if !joined.length && offered.length}
   <div bind:this={section}>
-    <BasketOfferDisclosure title={t(isJoined ? 'members.offer.added' : 'members.offer.title')} isChosen={isJoined}>
+    <BasketOfferDisclosure
+      title={t(isJoined ? 'members.offer.added' : isUsedUp ? 'members.visits.used' : 'members.offer.title')}
+      isChosen={isJoined}
+    >
       {#if isJoined}<AlreadyJoinedNotice {organization} />{/if}
       {#each offered.filter(({ id }) => !hasJoined(id)) as scheme (scheme.id)}
         {@const amount = saving(scheme)}
@@ -137,7 +146,7 @@
           </button>
         </div>
       {/each}
-      {#if !isJoined}
+      {#if !isJoined && !isUsedUp}
         <details bind:open={asksForLink}>
           <summary>{t('members.join.already')}</summary>
           {#if asksForLink}<SignInLinkForm />{/if}
@@ -162,7 +171,7 @@
           </p>
         {/if}
         <p class="small dim">{without.length ? '' : t('members.offer.added.more')} {t('members.scheme.once')}</p>
-        <p class="small">{t('members.scheme.further')}</p>
+        <p class="small">{t(scheme?.tickets_in_all ? 'members.visits.further' : 'members.scheme.further')}</p>
         {#if blocked?.scheme === id}
           {@const asked = blocked}
           {@const titles = list([...new Set(asked.lines.map(({ title }) => title))])}

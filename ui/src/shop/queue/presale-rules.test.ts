@@ -27,6 +27,8 @@ test('a card shows the renewal, unless that was refunded', () => {
   const [first, second] = [membership('s', 'active', '2027-05-01'), membership('s', 'upcoming', '2028-05-01')];
   expect(cardsOf([first, second])).toEqual([second]);
   expect(cardsOf([first, { ...second, state: 'refunded' }])).toEqual([first]);
+  const withVisits = { ...first, visits_left: 1 };
+  expect(cardsOf([{ ...second, visits_left: 0 }, withVisits])).toEqual([withVisits]);
 });
 
 test('the saving is that on the dearest tickets within the allowance', () => {
