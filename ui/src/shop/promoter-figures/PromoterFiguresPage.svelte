@@ -63,7 +63,7 @@
       </div>
       <div>
         <dt>{t('figures.takings')}</dt>
-        <dd><Exact text={takings(counted)} /></dd>
+        <dd><Exact text={takings(figures.showtimes)} /></dd>
       </div>
     </dl>
     {#each figures.statements as statement (statement.net.currency)}<PromoterStatementTable

@@ -82,6 +82,7 @@
   thead th {
     color: var(--ink-2);
     font-size: var(--t-xs);
+    overflow-wrap: normal;
   }
   .part > * {
     border-block-start: 1px solid var(--line);
