@@ -35,7 +35,7 @@
     given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan: showtime.plan ?? '' } } })),
   );
   const areas = $derived(plan.value?.areas ?? []);
-  const coming = $derived(preview.value?.filter(({ outcome }) => outcome === 'added') ?? []);
+  const coming = $derived((!preview.problem && preview.value?.filter(({ outcome }) => outcome === 'added')) || []);
 
   async function add(headers: Record<string, string>): Promise<void> {
     const { text: sent } = request;
@@ -106,7 +106,11 @@
     overflow-y: auto;
   }
   th[scope='row'] {
+    inline-size: 45%;
     overflow-wrap: anywhere;
+  }
+  .preview :global(:is(th, td)) {
+    padding-inline: var(--s1);
   }
   .tag {
     white-space: normal;

@@ -244,7 +244,7 @@
       <div><strong>{tell(last.word)}</strong>
         {#if last.word === 'verdict.newer'}<span>{tell('verdict.newer.more')}</span>{/if}
         {#if last.pass}<span class="type" translate="no" data-pass>{last.pass}</span>{/if}
-        {#if last.type}<span class="type" translate="no" data-type>{last.type}</span>{/if}
+        {#if last.type && last.type !== last.seat}<span class="type" translate="no" data-type>{last.type}</span>{/if}
         {#if accessName(last.attributes)}<span class="type" data-access>{accessName(last.attributes)}</span>{/if}
         {#each last.memberships ?? [] as name, nth (nth)}<span class="type" translate="no" data-member>{name}</span>{/each}
         {#if last.slot}<span class="seat"><Filled text={tell('verdict.slot')} time={time(last.slot, zone)} /></span>{/if}

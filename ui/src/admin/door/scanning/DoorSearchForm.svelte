@@ -69,10 +69,11 @@
   <ul class="plain">
     {#each found?.slice(0, most) ?? [] as one (one.ticket)}
       {@const { startsAt, inside } = door.about(one.ticket)}
+      {@const type = one.ticket_type_name === one.label ? '' : one.ticket_type_name}
       <li data-found>
         <span id="found-{one.ticket}">
           <strong>
-            <Exact text={[one.name, one.package_name, one.ticket_type_name].filter(Boolean).join(' · ')} />
+            <Exact text={[one.name, one.package_name, type].filter(Boolean).join(' · ')} />
           </strong><br />
           {#if one.buyer}<span class="small">{t('door.buyer', { name: one.buyer })}</span><br />{/if}
           {#if startsAt}<Exact text="{time(startsAt, zone)} · " />{/if}<SeatLabel label={one.label} />

@@ -357,7 +357,7 @@
   {:else if asks === 'refund'}
     <Confirm title={order.unpaid ? word('owed.cancel.sure') : tell('refund.sure')} does={fund && sum ? linesWord('give_back.donate.do') : refundLabel} amount={fund && sum ? money(sum) : undefined} {busy} ready={preview.isCurrent && !justification.isMissing} onyes={change} onno={() => (asks = undefined)}>
       <Admitted tickets={picked} />
-      <p>{tell(picked.some((ticket) => isCalledOff(ticket) || isOver(ticket)) ? 'refund.sure.off-sale' : 'refund.sure.more', { places: chosen.length > UNGROUPED_MAX ? word('order.count', { n: chosen.length }) : chosen.map(labelOf).join(' · ') })}</p>
+      <p>{tell(picked.some((ticket) => isCalledOff(ticket) || isOver(ticket)) ? 'refund.sure.off-sale' : 'refund.sure.more', { places: chosen.length > UNGROUPED_MAX ? word('order.count', { n: chosen.length }) : picked.map(({ id, holder, name }) => [holder?.name ?? name, labelOf(id)].filter(Boolean).join(', ')).join(' · ') })}</p>
       <Reason {justification} isOffered />
       <label class="check"><input type="checkbox" bind:checked={keepFees} />{tell('refund.fees')}</label>
       {#if preview.problem}<Refusal problem={preview.problem} />{/if}

@@ -67,7 +67,8 @@
           <div class="what" id="season-{id}">
             <a href="/admin/subscription/{ticket.package}"><strong>{ticket.package_name}</strong></a>
             <SeasonTicketStateBadge state={ticket.state} /><br />
-            <strong><Exact text={ticket.label} /></strong> <span class="dim">· {priceName(ticket)}</span>
+            <strong><Exact text={ticket.pass ? `${ticket.name} · ${ticket.label}` : ticket.label} /></strong>
+            <span class="dim">· {priceName(ticket)}</span>
             <div class="small dim">
               {t('subs.to_come', {
                 n: evenings.filter(({ status }) => status === 'upcoming').length,
