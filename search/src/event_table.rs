@@ -255,12 +255,12 @@ impl EventTable {
     }
 }
 
-/// The lowest and highest price of each tier that is assigned to a category.
+/// The lowest and highest price of each tier that is assigned to a category, if everybody can book.
 pub(crate) fn price_ranges(showtime: &Showtime, now_ms: u64) -> impl Iterator<Item = (i64, i64)> {
     let prices = &showtime.details.prices;
     let sold = |index: u16| showtime.tier_of_category.iter().flatten().any(|tier| *tier == index);
     let tiers = (0_u16..).zip(&prices.tiers).map(|(index, _)| index).filter(move |index| sold(*index));
-    tiers.filter_map(move |index| prices.cost_range(index, now_ms))
+    tiers.filter(|_| showtime.details.only_for.is_none()).filter_map(move |index| prices.cost_range(index, now_ms))
 }
 
 fn month(showtime: &Showtime) -> u32 {

@@ -174,7 +174,7 @@ fn has_price_within(showtime: &Showtime, price_min: i64, price_max: i64, now_ms:
     let mut open = seen
         .filter(|(_, _, item)| !item.hidden)
         .filter_map(|(tier, nth, _)| prices.single_ticket_cost(tier, nth, now_ms));
-    open.any(|price| (price_min..=price_max).contains(&price))
+    showtime.details.only_for.is_none() && open.any(|price| (price_min..=price_max).contains(&price))
 }
 
 impl<'a> SearchContext<'a> {

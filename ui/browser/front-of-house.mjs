@@ -120,7 +120,7 @@ export const frontOfHouse = (demo) => ({
     await button(page, 'Print the list').click();
     assert.match(
       (await printed(page, 0)).text,
-      /The lead is ill.*Bo Reed.*Ring after six.*Ida Marsh.*Rung by Robin Ash.*Walter Upp/s,
+      /The lead is ill.*Ida Marsh.*Rung by Robin Ash.*Bo Reed.*Ring after six.*Walter Upp/s,
     );
 
     await nav(page, 'Reservation');

@@ -259,6 +259,7 @@ async fn a_workshop_gives_one_ticket_for_each_pass_and_tells_other_visitors_so()
     festival.change(2, &json!({"only_for": [{"package": pass}]})).await.expect(200);
     let shown = festival.public(2).await;
     assert_eq!(json!([shown["sale"]["status"], shown["only_for"][0]["name"]]), json!(["holders_only", "Weekend"]));
+    assert_eq!(shown["tickets"], json!({"status": "available"}), "its price is not for everybody");
     assert_eq!(festival.hold(2, &standing(1)).await.expect(409)["reason"], "only-for-holders");
 
     festival.sell(&festival.hold_passes(&pass, 2).await, Value::Null).await;
