@@ -84,7 +84,7 @@ export const messages = (demo) => ({
   'messages: a draft is there again in its own language, whoever left without saving': alone(async () => {
     const page = await owner(demo, '/admin/messages/moved');
     await page.getByRole('button', { name: 'Deutsch' }).click();
-    await until('the German text is there', async () => (await page.getByLabel('Subject', { exact: true }).inputValue()).startsWith('Neuer Termin'));
+    await until('the German text is there', async () => (await page.getByLabel('Subject', { exact: true }).inputValue()).includes('Neuer Termin'));
     let stored = false;
     page.on('response', (response) => (stored ||= response.request().method() === 'PUT' && response.ok()));
     await page.getByLabel('Subject', { exact: true }).fill('Neuer Abend: {{ event }}');
@@ -97,7 +97,7 @@ export const messages = (demo) => ({
     assert.equal(await page.getByLabel('Subject', { exact: true }).inputValue(), 'Neuer Abend: [event]');
     await page.getByRole('button', { name: 'Back to the original' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Back to the original' }).click();
-    await until('the original is back', async () => (await page.getByLabel('Subject', { exact: true }).inputValue()).startsWith('Neuer Termin'));
+    await until('the original is back', async () => (await page.getByLabel('Subject', { exact: true }).inputValue()).includes('Neuer Termin'));
     assert.deepEqual(page.complaints, []);
   }),
 

@@ -81,7 +81,8 @@ impl ShowtimeView {
         self.steps.get(&(tier, ticket_type)).copied()
     }
 
-    /// Whether this view can be reused for the places: they have the same plan and prices, and no voucher, terms or steps.
+    /// Whether this view can be reused for the places: they have the same plan and prices, and no voucher, terms or
+    /// steps.
     pub fn matches(&self, places: &PricedPlaces) -> bool {
         self.prices_version == places.prices
             && self.plan.id == places.plan
