@@ -135,7 +135,7 @@ pub(crate) fn account_json(app: &App, state: &booking::State, user: &User) -> Ac
         let name = state.organization(*id)?.name.clone();
         let other_register = state.uses_other_register(*id).then_some(true);
         let time_zone = crate::finance::books::accounting::zone_name(state, *id).map(str::to_owned);
-        let uses = UsesJson {
+        let features = UsesJson {
             subscriptions: state.packages_of(*id).any(|package| package.details.is_pass.is_none()),
             memberships: state.schemes_of(*id).next().is_some(),
             letters: state.letters_of(*id).next().is_some(),
@@ -147,7 +147,7 @@ pub(crate) fn account_json(app: &App, state: &booking::State, user: &User) -> Ac
             other_register,
             time_zone,
             language: people::sorting_language(state, *id),
-            uses,
+            uses: features,
         })
     });
     AccountJson {

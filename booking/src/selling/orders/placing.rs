@@ -52,6 +52,24 @@ pub(crate) fn place(
     Ok(state.order(order.id).cloned().unwrap_or(order))
 }
 
+/// The holds with these ids, if the buyer may order them now.
+fn holds_to_order(
+    state: &State,
+    c: &PlaceOrder,
+    ids: &[HoldId],
+    customer: Option<CustomerId>,
+) -> Result<Vec<Arc<Hold>>, Rejection> {
+    let all = check_sale_holds(state, ids, c.organization)?;
+    all.iter().try_for_each(|hold| hold.check_usable_for(None))?;
+    check_showtimes(state, &all, c.beyond_limit && c.organization.is_some() && state.follows(rules_version::BOOKS))?;
+    if c.organization.is_none() {
+        all.iter().try_for_each(|hold| presales::check_still_subscribed(state, hold))?;
+        let known = || linking::known(state, all.first()?.organization, &c.buyer);
+        holders::check_order(state, &all, || customer.or_else(known))?;
+    }
+    Ok(all)
+}
+
 /// `is_imported` books the order as paid in another system, whatever `c.pay` says, and tells the buyer nothing.
 pub(crate) fn place_as(
     state: &mut State,
@@ -86,18 +104,7 @@ pub(crate) fn place_as(
     if state.orders.all.contains(&c.id) {
         return Err(Conflict::OrderIdTaken.into());
     }
-    let order_holds = check_sale_holds(state, &hold_ids, c.organization)?;
-    order_holds.iter().try_for_each(|hold| hold.check_usable_for(None))?;
-    check_showtimes(
-        state,
-        &order_holds,
-        c.beyond_limit && c.organization.is_some() && state.follows(rules_version::BOOKS),
-    )?;
-    if c.organization.is_none() {
-        order_holds.iter().try_for_each(|hold| presales::check_still_subscribed(state, hold))?;
-        let known = || linking::known(state, order_holds.first()?.organization, &c.buyer);
-        holders::check_order(state, &order_holds, || customer.or_else(known))?;
-    }
+    let order_holds = holds_to_order(state, c, &hold_ids, *customer)?;
     let seller @ SoldBy { organization, currency } = new_lines::seller(state, &order_holds, &wanted, c.organization)?;
     if order_holds.iter().any(|h| h.places.currency != currency) {
         return Err(Violation::MixedCurrencies.into());
