@@ -254,3 +254,15 @@ pub const FOLLOWING_RIGHTS: u32 = 13;
 pub const WHOLE_NOTICES: u32 = 13;
 /// Guests are added from a list, an admission can be undone, and a reissued ticket has a new number.
 pub const ATTENDEES: u32 = 13;
+/// A buyer with another name changes nothing on the record of their address, and joins its household only by paying.
+pub const OWN_RECORDS: u32 = 13;
+/// A clerk can extend a hold as often as they need.
+pub const DESK_EXTENSIONS: u32 = 13;
+/// Staff can add tickets to an order, as an exchange without old tickets.
+pub const ADDED_TICKETS: u32 = 13;
+/// A clerk needs a till for cash once the organization has had one, and an invoice needs a name.
+pub const REQUIRED_TILLS: u32 = 13;
+/// One network cannot keep a showtime's places in baskets and unpaid orders.
+pub const NETWORK_LIMITS: u32 = 13;
+/// An account signs its known devices out too, and an organization signs out only those that no other knows.
+pub const DEVICE_SIGN_OUTS: u32 = 13;

@@ -50,6 +50,7 @@ struct OwnRecordsJson {
 pub(super) fn rights_of_address<'s>(state: &'s State, customer: &Customer, email: &str) -> Vec<&'s Arc<SeatRight>> {
     let is_main = customer.details.emails.first().is_some_and(|main| main.eq_ignore_ascii_case(email));
     let record = state.record_of_address(customer.id, email).filter(|record| !record.details.is_institution);
+    let record = record.filter(|_| !state.is_shared_address(customer.organization, email));
     let all = state.rights_of_customer(customer.id);
     all.filter(|right| is_main || record.is_some_and(|record| right.customer == Some(record.id))).collect()
 }

@@ -60,3 +60,19 @@ pub(crate) fn ask_who(
     };
     Err(problem.with("customers", json!(customers)))
 }
+
+/// Refuses a buyer who would join a household with neither a payment nor proof of its address.
+pub(crate) fn check_free_joining(
+    state: &State,
+    caller: &Caller,
+    organization: OrganizationId,
+    buyer: &Buyer,
+) -> Result<(), Problem> {
+    let is_joining = buyer.is_by_name.is_some() && state.name_differs(organization, &buyer.email, &buyer.name);
+    let has_proved = caller.proved().is_some_and(|proved| proved.user.has_email(&buyer.email));
+    if is_joining && !has_proved && !caller.can_sell(organization) {
+        let detail = "another person can be added to this address only after signing in with it";
+        return Err(Kind::Conflict.detail(detail).with_reason("address-unproved"));
+    }
+    Ok(())
+}

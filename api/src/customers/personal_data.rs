@@ -88,7 +88,8 @@ const SECTIONS: &[Section] = &[
     ("calls", &["Call"], calls),
     ("letters", &["Letter"], |p| {
         let is_theirs = |id| p.customers.iter().any(|customer| customer.id == id);
-        values(crate::messages::letters::of_customers(p.app, p.state, p.organization, is_theirs))
+        let letters = values(crate::messages::letters::of_customers(p.app, p.state, p.organization, is_theirs));
+        p.without_if_shared("address", letters)
     }),
     ("terminations", &["Termination"], |p| {
         let own = p.state.terminations_of(p.organization).filter(|one| p.has_booked(&one.declaration.sender, None));
@@ -123,8 +124,11 @@ const SECTIONS: &[Section] = &[
         let own = p.state.lost_changes().filter(|change| change.organization == Some(p.organization));
         values(own.filter_map(|change| {
             let people: Vec<_> = change.people.iter().filter(|person| is_theirs(person)).cloned().collect();
+            // The values are those of the first person.
+            let has_values = change.people.first().is_some_and(is_theirs) && !p.is_shared();
+            let changes = if has_values { change.changes.clone() } else { Vec::new() };
             (!people.is_empty())
-                .then(|| lost_changes::view(p.state, &LostChange { people, ..LostChange::clone(change) }))
+                .then(|| lost_changes::view(p.state, &LostChange { people, changes, ..LostChange::clone(change) }))
         }))
     }),
     ("lost_sales", &["LostSale"], |p| {
@@ -269,6 +273,18 @@ impl Person<'_> {
         self.orders.binary_search_by_key(&id, |order| order.id).is_ok()
     }
 
+    /// Whether the reader has proved an address that several people have, and so may be any of them.
+    fn is_shared(&self) -> bool {
+        self.proved.is_some() && self.customers.len() > 1
+    }
+
+    fn without_if_shared(&self, field: &str, mut items: Vec<Value>) -> Vec<Value> {
+        for item in items.iter_mut().filter(|_| self.is_shared()).filter_map(Value::as_object_mut) {
+            item.remove(field);
+        }
+        items
+    }
+
     /// The owner of an address gets all that has it. Staff get only one person of a household.
     fn is_at(&self, email: &str, name: &str) -> bool {
         let is_meant =
@@ -314,7 +330,7 @@ fn customers(p: &Person<'_>) -> Vec<Value> {
         Some(json!({
             "id": customer.id,
             "details": DetailsJson::new(&p.state.own_details(customer.id, email)?),
-            "former_emails": p.state.former_emails(record.id),
+            "former_emails": if p.is_shared() { Vec::new() } else { p.state.former_emails(record.id) },
             "consents": ConsentJson::own(p.state, customer.id),
             "consent_history": record.consents.iter().map(ConsentJson::new).collect::<Vec<_>>(),
         }))
@@ -327,7 +343,8 @@ fn seat_rights(p: &Person<'_>) -> Vec<Value> {
         Some(email) => rights_of_address(p.state, customer, email),
         None => p.state.rights_of_customer(customer.id).collect(),
     });
-    values(own.filter_map(|right| Some(RightViews::new(p.state, right.package, p.app.now_ms())?.for_staff(right))))
+    let views = own.filter_map(|right| Some(RightViews::new(p.state, right.package, p.app.now_ms())?.for_staff(right)));
+    p.without_if_shared("phone", values(views))
 }
 
 fn calls(p: &Person<'_>) -> Vec<Value> {

@@ -332,6 +332,7 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
             declaration,
             refund: None,
             received_at_ms: None,
+            restored: Added(None),
             expected_refund: Added(body.expected_refund.filter(|_| state.follows(rules_version::WHOLE_NOTICES))),
         };
         let mut draft = Termination::new(&command, app.now_ms());

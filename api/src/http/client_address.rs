@@ -69,6 +69,14 @@ pub(crate) fn site_key(address: IpAddr) -> u128 {
     if address.to_canonical().is_ipv4() { bits } else { bits >> 80 << 80 }
 }
 
+/// Whether an address is neither this machine's nor in a private network.
+pub(crate) fn is_public(address: IpAddr) -> bool {
+    match address.to_canonical() {
+        IpAddr::V4(v4) => !v4.is_private() && !v4.is_loopback(),
+        IpAddr::V6(v6) => !v6.is_unique_local() && !v6.is_loopback(),
+    }
+}
+
 /// The IP address that a request comes from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ClientAddress {

@@ -8,6 +8,7 @@ use serde_json::Value;
 
 /// The codes of the reasons that the API gives without asking the rules.
 pub const OF_API: &[&str] = &[
+    "address-unproved",
     "after-backup",
     "bad-time-zone",
     "calls-outstanding",
@@ -32,6 +33,7 @@ pub const OF_API: &[&str] = &[
     "no-recipients",
     "no-second-factor",
     "no-substitute",
+    "not-an-email-address",
     "not-an-owner",
     "order-unpaid",
     "own-ticket",

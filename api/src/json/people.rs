@@ -73,7 +73,8 @@ pub fn parse_name(pointer: &str, typed: &str) -> Result<Box<str>, Problem> {
 /// Validates an e-mail address and normalizes it to a form that every mail server accepts: no invisible characters, and
 /// an international domain in Punycode. This is the only syntax check for addresses.
 pub(crate) fn parse_email(pointer: &str, typed: &str) -> Result<Box<str>, Problem> {
-    normalize_email(typed).ok_or_else(|| invalid_field(pointer, "must be an e-mail address, such as name@example.org"))
+    let wrong = || invalid_field(pointer, "must be an e-mail address, such as name@example.org");
+    normalize_email(typed).ok_or_else(|| wrong().with_reason("not-an-email-address"))
 }
 
 /// Like `parse_email`, but allows an empty address.
@@ -142,10 +143,11 @@ pub(crate) struct BuyerJson {
     pub(crate) if_name_differs: Option<IfNameDiffers>,
 }
 
-/// Who is meant if the e-mail address is known only under other names. By default (`ask`), a membership or a new
-/// subscription is refused with the reason `name-differs`, and with the `customers` if the caller is staff or has
-/// proved the address. An `other_person` becomes a new customer in that household. `same_person` is refused with
-/// `name-needed` if several people have the address.
+/// Who is meant if the e-mail address is known only under other names. `ask` refuses with the reason `name-differs`,
+/// and with the `customers` if the caller is staff or has proved the address. It is the default for a membership or a
+/// new subscription; other orders are asked about only at the box office. An `other_person` becomes a new customer in
+/// that household, in the shop once they have paid. If there is nothing to pay, they must have proved the address
+/// (`address-unproved`). `same_person` is refused with `name-needed` if several people have the address.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum IfNameDiffers {

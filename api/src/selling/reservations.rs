@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::customers::household;
 use crate::finance::books::authorize_list;
 use crate::http::pagination::Page;
 use crate::http::problem::Problem;
@@ -24,7 +25,7 @@ use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::scan::{ScanBounds, ScanPage, scan_page};
 use crate::http::write_request::WriteRequest;
-use crate::json::people::{self, BuyerJson};
+use crate::json::people::{self, BuyerJson, IfNameDiffers};
 use crate::json::places::{self, ReceiptJson};
 use crate::json::time::Time;
 use crate::selling::holds::{self, HoldJson};
@@ -52,6 +53,8 @@ pub(crate) struct ReservationBody {
     /// By default, the customer is found or created by the e-mail address, or else by name and phone number.
     #[schema(value_type = Option<String>)]
     customer: Option<CustomerId>,
+    /// Without it, a reservation under another name joins that customer and changes nothing on their record.
+    if_name_differs: Option<IfNameDiffers>,
     /// Further holds of the same sale. Each becomes a reservation with these details.
     #[schema(value_type = Vec<String>, max_items = 19)]
     #[serde(default)]
@@ -144,7 +147,7 @@ impl ReservationView {
     }
 }
 
-fn command(request: &WriteRequest) -> Result<Reserve, Problem> {
+async fn command(app: &App, request: &WriteRequest) -> Result<Reserve, Problem> {
     let organization = request.caller.authorized()?.organization;
     let ReservationBody {
         hold,
@@ -156,6 +159,7 @@ fn command(request: &WriteRequest) -> Result<Reserve, Problem> {
         until,
         minutes_before,
         customer,
+        if_name_differs,
         more_holds,
         waiver,
         moves,
@@ -168,13 +172,14 @@ fn command(request: &WriteRequest) -> Result<Reserve, Problem> {
         (None, minutes) => ReservationEnd::BeforeStart(minutes.unwrap_or(DEFAULT_MINUTES_BEFORE)),
     };
     let (phone, language) = (phone.map(Into::into), language.map(Into::into));
-    let buyer = people::parse_buyer(&BuyerJson {
-        name: name.into(),
-        email: email.into(),
-        phone,
-        language,
-        ..BuyerJson::default()
-    })?;
+    let buyer =
+        people::parse_buyer(&BuyerJson { name: name.into(), email: email.into(), phone, language, if_name_differs })?;
+    if let Some(answer) = if_name_differs.filter(|_| customer.is_none()) {
+        let state = app.read(Consistency::Linearizable).await?;
+        if ![hold].into_iter().chain(moves).any(|id| state.is_reserved_for(id, &buyer)) {
+            household::ask_who(&state, &request.caller, organization, (&buyer, answer))?;
+        }
+    }
     Ok(Reserve {
         organization,
         hold,
@@ -192,7 +197,7 @@ fn command(request: &WriteRequest) -> Result<Reserve, Problem> {
     description = "Changes nothing. Refused if the reservation would be.",
     request_body = ReservationBody, responses((status = 200, description = "What it would cost", body = PreviewJson)))]
 pub(crate) async fn preview(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let (reserve, now_ms) = (command(&request)?, app.now_ms());
+    let (reserve, now_ms) = (command(&app, &request).await?, app.now_ms());
     let state = app.read(Consistency::Linearizable).await?;
     let Quote { total, parts, waiver, .. } =
         state.quote_reservation(&reserve, now_ms).map_err(|rejection| Problem::rejected(&rejection, None))?;
@@ -204,7 +209,7 @@ pub(crate) async fn preview(AxumState(app): AxumState<App>, request: WriteReques
     description = "Repeat it for the same hold to change the reservation. Order the hold to collect it; release it to cancel.",
     request_body = ReservationBody, responses((status = 201, description = "The reservation", body = ReservationJson)))]
 pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let reserve = command(&request)?;
+    let reserve = command(&app, &request).await?;
     let written = app.write(&request, reserve.organization, reserve).await?;
     let Reserved { reservation, hold } = &written.reply;
     let view = app.find_written(|state| ReservationView::load(state, reservation, hold))?;

@@ -48,9 +48,9 @@ pub use payloads::bank::{
     RecordCredit, RecordStatementEnd, SetBankAccount, SetColumnMapping, StatementCredit, StatementLine, Verdict,
 };
 pub use payloads::books::{
-    CloseTill, DeskPaymentInput, IssueInvoice, MoveCash, NewGift, OpenTill, OrderGift, Overrides, PayInvoice, PayOut,
-    ReissueTickets, Reserve, SellGift, SendWithdrawalLinks, SetGiftShop, SetInvoicing, SetReportSchedule, TenderInput,
-    WithdrawOrder,
+    CloseTill, DeskPaymentInput, FoundCash, IssueInvoice, MoveCash, NewGift, OpenTill, OrderGift, Overrides,
+    PayInvoice, PayOut, ReissueTickets, Reserve, SellGift, SendWithdrawalLinks, SetGiftShop, SetInvoicing,
+    SetReportSchedule, TenderInput, WithdrawOrder,
 };
 pub use payloads::catalogue::{
     CancellationRefunds, ChangeBlocks, ChangeShowtimes, CreateEvent, CreateShowtime, CreateShowtimes, CreateVenue,
@@ -392,13 +392,15 @@ pub struct Replaced {
     pub tickets: Vec<TicketId>,
 }
 
-/// Why a hold may be placed although the showtime is not open to everybody.
+/// How the buyer has come to a hold, which decides the limits that it has. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Access {
     /// Staff of this organization override the sale period or the quantity limits.
     Staff { organization: OrganizationId, overrides: Overrides },
     /// The buyer has been admitted from the queue.
     Queue(QueuePosition),
+    /// Anybody else from the internet.
+    Visitor(crate::selling::holds::networks::Network),
 }
 
 /// Checks a command that creates a record or replaces the `expected` version of it. `stored` has the record's
@@ -436,8 +438,9 @@ impl PlaceHold {
         match self.access.as_deref() {
             Some(Access::Staff { .. }) => 16,
             // Best seats are searched again if the pick was taken meanwhile, and a voucher may open a large block.
-            access if access.is_some() || self.best.is_some() || self.voucher.is_some() || self.extras.is_some() => 4,
-            _ => 1,
+            _ if self.best.is_some() || self.voucher.is_some() || self.extras.is_some() => 4,
+            Some(Access::Queue(_)) => 4,
+            Some(Access::Visitor(_)) | None => 1,
         }
     }
 }

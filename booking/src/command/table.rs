@@ -1214,7 +1214,8 @@ commands! {
         rule: customers::editing::change(state, cx, c)?,
         since: CUSTOMERS, priority: New, weight: 16,
         audit: customers::editing::audit(c),
-        lost: if c.is_by_staff_only() { Listed(T::Customers) }
+        lost: if c.takes_address(state) { Repeated(T::Customers) }
+            else if c.is_by_staff_only() { Listed(T::Customers) }
             else if c.is_refusal() { Repeated(T::Refusals) }
             else { Offered(T::Customers) },
     }
@@ -1306,7 +1307,7 @@ commands! {
         rule: customers::bookings::edit(state, cx, actor, c)?,
         since: UPDATED_BOOKINGS, priority: New, weight: ALONE,
         audit: entry(c.organization, A::CustomerChanged, c.id),
-        lost: Listed(T::Customers),
+        lost: if state.loses_address(c.id, &c.details) { Repeated(T::Customers) } else { Listed(T::Customers) },
     }
     /// Adds an audit entry for a download of personal data.
     185 ReportExport(ReportExport) -> () {
@@ -1512,7 +1513,7 @@ commands! {
         rule: terminations::change(state, cx, actor, c)?,
         since: c.change.since(), priority: InProgress, weight: 64,
         audit: entry(c.organization?, A::TerminationChanged, c.id),
-        lost: if c.organization.is_some() { Listed(T::OrderDetails) } else { Offered(T::OrderDetails) },
+        lost: Repeated(T::OrderDetails),
     }
     /// Ticks letters off the list to post, or undoes that.
     217 PostLetters(Box<PostLetters>) -> () {

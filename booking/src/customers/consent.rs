@@ -207,7 +207,8 @@ pub(super) fn confirm(state: &mut State, cx: &mut Context, id: CustomerId, reque
 /// Records the tick in the box, or asks the owner of the address to confirm it, at most once a day.
 pub(crate) fn tick_box(state: &mut State, cx: &mut Context, order: &Order, answer: &ConsentAnswer) {
     let (organization, email) = (order.organization, &order.buyer.email);
-    let customer = matching::choose(state.customers_by_email(organization, email), &order.buyer.name, false);
+    let must_match = state.follows(rules_version::OWN_RECORDS);
+    let customer = matching::choose(state.customers_by_email(organization, email), &order.buyer.name, must_match);
     let Some(customer) = customer.cloned() else { return };
     // A teacher cannot answer for the school, whose marketing goes to its main address.
     let is_main = customer.details.emails.first().is_some_and(|main| text::is_same_address(main, email));

@@ -3,6 +3,8 @@
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use super::consent::{self, Channel, Consent, ConsentState};
 use super::{Customer, CustomerDetails, former_emails, maintain, update};
 use crate::command::rejection::{Conflict, Rejection, Resource};
@@ -10,6 +12,14 @@ use crate::ids::{CustomerId, OrganizationId};
 use crate::limits;
 use crate::state::{Context, State};
 use crate::store::digest;
+
+/// The e-mail that tells an address of somebody who has joined its household in the shop.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct HousemateMessage {
+    pub organization: OrganizationId,
+    pub customer: CustomerId,
+    pub language: Option<Box<str>>,
+}
 
 pub(super) fn key(household: CustomerId) -> u128 {
     digest::hash(("household", household))

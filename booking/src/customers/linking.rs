@@ -1,10 +1,13 @@
 //! Links orders and reservations to their customers. The command that stores them does it, so two nodes cannot create
 //! the same customer twice. Those from before there were customers are linked a few with each tick.
 
-use super::{CustomerDetails, create, household, matching, refusals, update};
+use std::sync::Arc;
+
+use super::{Customer, CustomerDetails, HousemateMessage, create, household, matching, refusals, update};
 use crate::command::rejection::{Rejection, Resource};
 use crate::command::text;
 use crate::ids::{CustomerId, HoldId, OrderId, OrganizationId};
+use crate::messages::{self, MessageKind};
 use crate::selling::orders::{self, Buyer, Order};
 use crate::selling::reservations;
 use crate::state::{Context, State};
@@ -29,8 +32,9 @@ pub(crate) fn is_identifiable(buyer: &Buyer) -> bool {
     !buyer.email.trim_ascii().is_empty() || (has_phone && !buyer.name.is_empty())
 }
 
+/// Somebody who has yet to pay for joining a household is not linked by a tick.
 pub(crate) fn index_key(customer: Option<CustomerId>, buyer: &Buyer) -> Option<CustomerId> {
-    customer.or_else(|| is_identifiable(buyer).then_some(UNLINKED))
+    customer.or_else(|| (is_identifiable(buyer) && buyer.is_by_name.is_none()).then_some(UNLINKED))
 }
 
 /// Only staff may name the customer.
@@ -48,11 +52,26 @@ pub(crate) fn known(state: &State, organization: OrganizationId, buyer: &Buyer) 
     state.recognise(organization, &CustomerDetails::of_buyer(buyer), buyer.is_by_name.is_some()).map(|found| found.id)
 }
 
+/// The customer whose household [`link`] would add the buyer to.
+fn housemate<'s>(state: &'s State, organization: OrganizationId, buyer: &Buyer) -> Option<&'s Arc<Customer>> {
+    let is_new = buyer.is_by_name.is_some() && known(state, organization, buyer).is_none();
+    is_new.then(|| state.customer_by_email(organization, &buyer.email)).flatten()
+}
+
 /// Checks that [`link`] can add the buyer to a household, if it has to.
 pub(crate) fn check_room(state: &State, organization: OrganizationId, buyer: &Buyer) -> Result<(), Rejection> {
-    let is_new = buyer.is_by_name.is_some() && known(state, organization, buyer).is_none();
-    let other = is_new.then(|| state.customer_by_email(organization, &buyer.email)).flatten();
-    other.map_or(Ok(()), |other| household::check_room(state, other))
+    housemate(state, organization, buyer).map_or(Ok(()), |other| household::check_room(state, other))
+}
+
+/// Whether the buyer's order stays without a customer until it is paid, because anybody can type a household's address.
+pub(crate) fn awaits_payment(state: &State, cx: &Context, organization: OrganizationId, buyer: &Buyer) -> bool {
+    housemate(state, organization, buyer).is_some()
+        && state.follows(rules_version::OWN_RECORDS)
+        && !state.works_for(cx.actor, organization)
+}
+
+pub(crate) fn has_paid(order: &Order) -> bool {
+    order.was_paid() && order.total.amount > 0
 }
 
 /// Finds or creates the buyer's customer.
@@ -83,10 +102,15 @@ pub(crate) fn link(
             details.profile.postal_address.clone_from(&other.details.profile.postal_address);
         }
         let id = create(state, cx, organization, details);
-        household::set(state, cx, id, other.map(|other| other.id));
+        household::set(state, cx, id, other.as_ref().map(|other| other.id));
+        if other.is_some() && by == EnteredBy::Guest && lost.is_none() && state.follows(rules_version::OWN_RECORDS) {
+            let joined = HousemateMessage { organization, customer: id, language: buyer.language.clone() };
+            messages::enqueue(state, cx, &buyer.email, MessageKind::Housemate(joined.into()));
+        }
         return Some(id);
     };
-    if by == EnteredBy::Staff && known.details.would_absorb(buyer) {
+    let is_own = known.details.may_have_name(&buyer.name) || !state.follows(rules_version::OWN_RECORDS);
+    if by == EnteredBy::Staff && is_own && known.details.would_absorb(buyer) {
         update(state, cx, known.id, |customer| drop(customer.details.absorb(&typed())));
         refusals::recall(state, cx, known.id);
     }
@@ -98,7 +122,8 @@ pub(crate) fn link(
 pub(crate) fn relink(state: &mut State, cx: &mut Context, order: &Order, buyer: &Buyer) -> Option<CustomerId> {
     let is_same = order.buyer.email.is_empty() || text::is_same_address(&order.buyer.email, &buyer.email);
     let Some(known) = order.customer.and_then(|id| state.customer_record(id)).filter(|_| is_same).cloned() else {
-        return link(state, cx, order.organization, buyer, EnteredBy::Guest);
+        let waits = !has_paid(order) && awaits_payment(state, cx, order.organization, buyer);
+        return if waits { None } else { link(state, cx, order.organization, buyer, EnteredBy::Guest) };
     };
     let is_copy = known.maintenance.merged.is_none() && known.maintenance.maintained_at_ms.is_none();
     let is_only_source = known.archived_visits.is_empty()

@@ -102,7 +102,7 @@ fn replace_all(state: &mut State, cx: &mut Context, customer: &Customer) {
     }
     for email in &customer.details.emails {
         move_tickets(state, cx, Some(customer.organization), [email, email], |_| true);
-        known_devices::forget(state, cx, email);
+        known_devices::forget_for(state, cx, customer.organization, email);
     }
 }
 

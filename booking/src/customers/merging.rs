@@ -29,12 +29,19 @@ impl State {
     }
 
     /// What the owner of an address may see. A merge can be a mistake, so nothing that it brought is included.
+    /// Either of two people who share the address may be reading, so each then has no more than their name.
     pub fn own_details(&self, id: CustomerId, email: &str) -> Option<CustomerDetails> {
         let record = self.record_of_address(id, email)?;
         let mut details = record.details.clone();
         (details.profile.tags, details.profile.notes) = (Box::default(), Box::default());
         for merge in self.merged_into(record.id).filter_map(|other| other.maintenance.merged.as_ref()) {
             details.subtract(&merge.added);
+        }
+        if self.is_shared_address(record.organization, email) {
+            details.retain_emails(|own| text::is_same_address(own, email));
+            details.phone = Box::default();
+            details.profile.postal_address = Box::default();
+            details.profile.access_needs = Box::default();
         }
         Some(details)
     }

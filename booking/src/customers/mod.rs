@@ -54,6 +54,7 @@ use crate::state::{Context, State};
 use crate::store::sparse::{SharedDefault, Sparse};
 use consent::Consent;
 pub use details::{CustomerDetails, CustomerProfile};
+pub use household::HousemateMessage;
 pub(crate) use index::{Customers, UnindexedCustomers};
 pub use matching::{is_same_name, phone_numbers};
 

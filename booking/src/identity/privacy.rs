@@ -147,7 +147,7 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &Erase
         erase_entries(state, cx, c.organization, &c.email, |buyer| text::is_same_address(&buyer.email, &c.email))?;
     }
     leave_lists(state, cx, c)?;
-    known_devices::forget(state, cx, &c.email);
+    known_devices::forget_for(state, cx, c.organization, &c.email);
     lost_sales::erase(state, cx, c.organization, &c.email);
     reservations::erase(state, cx, c.organization, &c.email);
     Ok(Erased { upto: None })

@@ -12,3 +12,13 @@ pub const EXTENSION_GAIN_MIN_MS: u64 = 60_000;
 pub const GRANTED_EXTENSIONS_MAX: u8 = 3;
 /// Those extensions end this long after the hold was placed, or at its TTL if that is longer.
 pub const EXTENDED_UNTIL_MS: u64 = 1_800_000;
+/// Places that one network can always have in baskets and unpaid orders at a showtime. It can have more while as many
+/// stay on sale.
+pub const NETWORK_PLACES_MIN: u32 = 20;
+/// Baskets and unpaid orders that one network can give up at a showtime, and two more for each that it has kept.
+/// Beyond this, it waits for one hold's lifetime after each, if more places are in baskets than on sale.
+pub const NETWORK_ABANDONED_MAX: u32 = 5;
+/// How long a hold that has ended counts for its network.
+pub const NETWORK_HOLD_KEPT_MS: u64 = 3_600_000;
+/// The newest holds of one network at a showtime that are counted.
+pub const NETWORK_HOLDS_COUNTED_MAX: usize = 1_000;

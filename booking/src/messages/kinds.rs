@@ -7,6 +7,7 @@ use smallvec::SmallVec;
 use super::owners::SettingChange;
 use super::showtime::{ScheduleChange, ScheduleMessage};
 use super::templates::{Occasion, TemplateId};
+use crate::customers::HousemateMessage;
 use crate::customers::consent::ConsentRequest;
 use crate::finance::bank_transfers::{IbanChange, transfers};
 use crate::finance::books::schedule::ScheduledReport;
@@ -110,6 +111,7 @@ pub enum MessageKind {
     WebhookOff(Box<(OrganizationId, WebhookId)>),
     /// Tickets have other places, or their places have another name, kind, view or venue.
     PlacesChanged(Box<PlacesMessage>),
+    Housemate(Box<HousemateMessage>),
 }
 
 #[derive(Clone, Copy)]
@@ -215,6 +217,7 @@ impl MessageKind {
             }
             Self::Member(m) => row("membership", Organization(m.organization), None, &[]),
             Self::ConfirmConsent(m) => row("consent", Organization(m.organization), None, &[]),
+            Self::Housemate(m) => row("account", Organization(m.organization), None, &[]),
             Self::Report(m) => row("report", Organization(m.organization), None, &[Staff]),
             Self::WebhookOff(m) => row("account", Organization(m.0), None, &[Staff]),
             Self::IbanChanged(m) => row("account", Organization(m.organization), None, &[Staff]),
@@ -222,7 +225,7 @@ impl MessageKind {
     }
 
     /// The messages that deliver a paid order. A gift voucher has its own, because the buyer passes it on.
-    pub(crate) fn for_paid_order(order: &Order) -> SmallVec<[Self; 2]> {
+    pub(crate) fn for_paid_order(order: &Order) -> SmallVec<Self, 2> {
         let main = if order.parts.is_empty() { Self::Confirmation(order.id) } else { Self::Tickets(order.id) };
         let gift = order.gift_line().filter(|(nth, _)| order.is_only_gift() || order.left_of_line(*nth) > 0);
         (!order.is_only_gift()).then_some(main).into_iter().chain(gift.map(|_| Self::Gift(order.id))).collect()

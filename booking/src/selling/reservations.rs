@@ -204,6 +204,9 @@ fn check(state: &State, c: &Reserve, now_ms: u64) -> Result<Checked, Rejection> 
         return Err(Violation::MixedCurrencies.into());
     }
     linking::check_named(state, Some(c.organization), *c.customer)?;
+    if c.customer.is_none() && state.follows(rules_version::OWN_RECORDS) {
+        linking::check_room(state, c.organization, &c.buyer)?;
+    }
 
     let mut parts: Vec<OrderPart> = holds.iter().map(|hold| placing::part_from_hold(hold)).collect();
     if let Some(((old, new), first)) = old.zip(holds.first()).zip(parts.get_mut(..1)) {
@@ -401,6 +404,11 @@ impl State {
         quote.waive(self, None)?;
         let quote = quote.finish(self)?;
         Ok(Quote { waiver: waiver.or(quote.waiver), ..quote })
+    }
+
+    /// Whether a hold is reserved under the buyer's name and address, so that its customer is settled.
+    pub fn is_reserved_for(&self, hold: HoldId, buyer: &Buyer) -> bool {
+        self.reservation(hold).is_some_and(|one| one.buyer.name == buyer.name && one.customer_for(buyer).is_some())
     }
 
     pub fn waiver_of_reservation(&self, hold: HoldId) -> Option<Waiver> {

@@ -205,6 +205,7 @@ impl BoxOffice {
             desk: desk.into(),
             float: euros(float),
             cash_step,
+            found: Added(None),
         };
         self.apply_for_till(Command::OpenTill(open.into()))
     }

@@ -118,7 +118,14 @@ impl Cashier {
     async fn open_or_close(&mut self) -> Option<()> {
         let Some(till) = self.till.take() else {
             let id = *self.till.insert(TillId(self.id()));
-            let open = OpenTill { id, organization: SHOP, desk: "Foyer".into(), float: euros(50_000), cash_step: 5 };
+            let open = OpenTill {
+                id,
+                organization: SHOP,
+                desk: "Foyer".into(),
+                float: euros(50_000),
+                cash_step: 5,
+                found: booking::Added(None),
+            };
             return self.submit(Command::OpenTill(open.into())).await.map(drop);
         };
         let (counted, reason) = (Vec::new(), "not counted".into());

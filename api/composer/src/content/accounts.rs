@@ -1,13 +1,14 @@
 //! E-mails about a user's account: links to sign in or confirm something, and security notices.
 
 use booking::State;
+use booking::customers::HousemateMessage;
 use booking::identity::accounts::LinkPurpose;
 use booking::identity::accounts::known_devices::SignInMessage;
 use booking::ids::LinkId;
 use booking::messages::{Message, MessageKind};
 use translations::{EmailText, fill};
 
-use super::EmailContent;
+use super::{EmailContent, texts_and_formatter};
 use crate::{Composer, Links};
 
 /// A link that has been used or has expired is hidden too, so that nobody can sign in with an old message from the
@@ -71,5 +72,20 @@ pub(super) fn content(composer: &Composer, state: &State, message: &Message, lin
         MessageKind::SecondFactorRemoved => notice(texts.account.second_factor_removed),
         MessageKind::PasskeyAdded => notice(texts.account.passkey_added),
         _ => return None,
+    })
+}
+
+/// `None` if the new customer has been erased since.
+pub(super) fn housemate(state: &State, about: &HousemateMessage) -> Option<EmailContent> {
+    let (texts, _) = texts_and_formatter(about.language.as_deref());
+    let from = state.organization(about.organization)?.name.to_string();
+    let values = [("organization", &*from), ("name", &state.customer_record(about.customer)?.details.name)];
+    Some(EmailContent {
+        language: texts.language,
+        subject: fill(texts.housemate.subject, &values),
+        before: vec![fill(texts.housemate.text, &values)],
+        after: vec![texts.housemate.otherwise.to_owned()],
+        from: from.clone(),
+        ..EmailContent::default()
     })
 }

@@ -24,7 +24,8 @@ impl OrderContext<'_> {
         let showtime_of = |part: u16| self.order.parts.get(usize::from(part)).map(|part| part.showtime);
         let is_concerned =
             |ticket: &Ticket| exchange.parts.clone().any(|new| showtime_of(new) == showtime_of(ticket.part));
-        let mut content = self.worded(self.selected_tickets(message, is_concerned)?, texts.done, &[]);
+        let email = if exchange.tickets.is_empty() { texts.added } else { texts.done };
+        let mut content = self.worded(self.selected_tickets(message, is_concerned)?, email, &[]);
         let has_card = exchange
             .new_tickets(&self.order)
             .any(|ticket| ticket.holder.is_none() && self.order.share_of(ticket).is_some());

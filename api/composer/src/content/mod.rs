@@ -212,6 +212,7 @@ impl EmailContent {
             MessageKind::Waitlist(entry, kind) => waitlist::content(composer, state, *entry, *kind, links),
             MessageKind::Reservation(reservation) => reservations::content(state, reservation),
             MessageKind::ConfirmConsent(request) => consent::content(composer, state, request, links),
+            MessageKind::Housemate(about) => accounts::housemate(state, about),
             MessageKind::SeatRight(about) => renewal::content(composer, state, (about, to), links, now_ms),
             MessageKind::Member(about) => memberships::content(composer, state, (about, to), links),
             MessageKind::SubscriptionCancelled(_, id) => order(&|o| o.subscription_cancelled(*id, message)),

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::State as AxumState;
-use booking::command::{CloseTill, MoveCash, OpenTill};
+use booking::command::{CloseTill, FoundCash, MoveCash, OpenTill};
 use booking::finance::books::items::TaxSum;
 use booking::finance::books::tills::{Closing, DenominationCount, Flow, Till};
 use booking::finance::money::{Currency, Money};
@@ -35,6 +35,12 @@ pub(crate) struct TillBody {
     /// Cash is rounded to multiples of this, in minor units. By default as in the last till with this currency, or
     /// else as is usual for it.
     cash_step: Option<i64>,
+    /// The cash that is in the drawer before any is added or removed. By default, what the desk's last closing left.
+    /// Anything else is booked as a cash difference. The rest of `float` comes from the safe.
+    found: Option<i64>,
+    /// Required if `found` is not what was left.
+    #[serde(default)]
+    reason: String,
 }
 
 #[derive(Debug, Deserialize, ToSchema)]
@@ -168,14 +174,28 @@ pub(crate) struct TillJson<'a> {
     closing: Option<ClosingJson<'a>>,
 }
 
+/// What the last closing at a desk has left.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = Drawer)]
+struct DrawerJson<'a> {
+    desk: &'a str,
+    #[schema(value_type = String)]
+    currency: Currency,
+    cash_step: i64,
+    left: i64,
+    closed_at: Time,
+    closed_by: &'a str,
+}
+
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = CurrentTill)]
 pub(crate) struct CurrentJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     till: Option<TillJson<'a>>,
-    /// The organization's most recently closed till.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    last: Option<TillJson<'a>>,
+    /// Whether the caller needs an open till to take or pay out cash.
+    required: bool,
+    /// For each desk and currency, newest first.
+    drawers: Vec<DrawerJson<'a>>,
     /// The cash rounding step of each currency whose step is not 1.
     cash_steps: BTreeMap<String, i64>,
 }
@@ -251,13 +271,14 @@ pub(crate) fn till_json<'a>(state: &State, till: &'a Till) -> TillJson<'a> {
     request_body = TillBody, responses((status = 201, description = "The till", body = TillJson)))]
 pub(crate) async fn open(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let TillBody { desk, currency, float, cash_step: step } = request.json()?;
+    let TillBody { desk, currency, float, cash_step: step, found, reason } = request.json()?;
     let (desk, float) = (tidy(&desk).into(), Money { amount: float, currency });
     let last_step = |state: &State| {
         state.closed_tills(organization, u32::MAX).find(|till| till.currency == currency).map(|till| till.cash_step)
     };
     let cash_step = step.or_else(|| last_step(&app.cluster.state())).unwrap_or_else(|| cash_step(currency));
-    let open = OpenTill { id: app.mint(TillId::mint), organization, desk, float, cash_step };
+    let found = Added(found.map(|amount| FoundCash { amount, reason: tidy(&reason).into() }));
+    let open = OpenTill { id: app.mint(TillId::mint), organization, desk, float, cash_step, found };
     let written = app.write(&request, organization, open).await?;
     let till = till_json(&app.cluster.state(), &written.reply);
     written.created(&till)
@@ -310,9 +331,18 @@ pub(crate) async fn close(
 pub(crate) async fn current(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     let state = app.read(request.consistency(Consistency::Linearizable)?).await?;
+    let drawers = state.last_closings(organization).map(|(till, closing)| DrawerJson {
+        desk: &till.desk,
+        currency: till.currency,
+        cash_step: till.cash_step,
+        left: closing.next_float,
+        closed_at: Time(closing.at_ms),
+        closed_by: &closing.by,
+    });
     let current = CurrentJson {
         till: state.till_of(organization, request.caller.actor()).map(|till| till_json(&state, till)),
-        last: state.closed_tills(organization, u32::MAX).next().map(|till| till_json(&state, till)),
+        required: state.requires_till(organization, request.caller.actor()),
+        drawers: drawers.collect(),
         cash_steps: CASH_STEPS.into_iter().map(|(currency, step)| (currency.to_owned(), step)).collect(),
     };
     state.ok(&current)

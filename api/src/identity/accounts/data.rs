@@ -72,8 +72,6 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
     let copy = app.cluster.detach();
     let state = copy.state();
     let user = &signed_in.user;
-    let devices = state.known_devices(&user.email).filter(|device| device.user != user.id);
-    let devices = devices.map(|device| SessionJson::new(device, signed_in));
     let own_orders: Vec<_> = all_orders.iter().map(|(_, order)| order).collect();
     let messages = state
         .messages_from(MessageId(0))
@@ -84,7 +82,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
     let data = DataJson {
         account: account_json(&app, state, state.user(user.id).unwrap_or(user)),
         organizations: personal_data::of_address(&app, state, &user.email, &own_orders),
-        sessions: sessions::sessions_json(state, signed_in).into_iter().chain(devices).collect(),
+        sessions: sessions::sessions_json(state, signed_in),
         grants: grants::grants_json(state, user.id),
         letters: messages.collect(),
         phones: phones.collect(),

@@ -46,16 +46,19 @@ pub(crate) struct SessionJson {
     ends_at: Time,
     /// Whether it is the session of this request.
     current: bool,
+    /// Whether the device has signed in by an e-mailed link, and not to the account.
+    by_link: bool,
 }
 
 impl SessionJson {
-    pub(super) fn new(session: &Session, caller: &SignedIn) -> Self {
+    fn new(session: &Session, caller: &SignedIn) -> Self {
         Self {
             id: session.id,
             device: session.device.clone(),
             began_at: Time(session.began_at_ms),
             ends_at: Time(session.ends_at_ms),
             current: session.id == caller.session,
+            by_link: session.email.is_some(),
         }
     }
 }
@@ -145,9 +148,12 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     state.ok(&SessionsJson { items: sessions_json(&state, signed_in) })
 }
 
-/// All sessions of the signed-in user, oldest first.
+/// All sessions of the user and of the devices that are known by their address, oldest first.
 pub(super) fn sessions_json(state: &State, signed_in: &SignedIn) -> Vec<SessionJson> {
-    state.sessions_of(signed_in.user.id).map(|session| SessionJson::new(session, signed_in)).collect()
+    let devices = state.known_devices(&signed_in.user.email).filter(|device| device.user != signed_in.user.id);
+    let mut all: Vec<_> = state.sessions_of(signed_in.user.id).chain(devices).collect();
+    all.sort_by_key(|session| session.id);
+    all.into_iter().map(|session| SessionJson::new(session, signed_in)).collect()
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -208,9 +214,11 @@ pub(crate) async fn sign_out(AxumState(app): AxumState<App>, request: WriteReque
 }
 
 #[utoipa::path(delete, path = "/api/v1/sessions", tag = "Accounts", summary = "End all your other sessions",
+    description = "Also signs out the devices that are known by a sign-in link. Such a device can call this too, but \
+        ends no session of an account.",
     responses((status = 204, description = "Ended")))]
 pub(crate) async fn delete_others(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<Response, Problem> {
-    let signed_in = request.caller.must_be_signed_in()?.clone();
+    let signed_in = request.caller.must_have_proved()?.clone();
     request.no_body()?;
     end_sessions(
         &app,

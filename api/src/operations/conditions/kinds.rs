@@ -125,6 +125,10 @@ conditions! {
         "The backup has not passed its check"
         "Some earlier moments may be impossible to restore."
         "Run `usher backup verify`, and make sure that nothing else changes or deletes files there."
+    TasksStalled "tasks_stalled" WARNING Other UsherLettersLate
+        "Work is waiting, and none of it gets done"
+        "Customers or other programs may be waiting for news. Nothing is lost, and Usher keeps trying."
+        "Run `usher doctor`, and check the server that this work goes to. If that is well, restart the leader."
     LostSales "lost_sales" WARNING Other UsherLostSales
         "A restore has lost sales"
         "Customers have paid for tickets that are in no order, and their money is not in the books."

@@ -4,7 +4,7 @@
 //! None of it is in the replicated state, because it matters most when the cluster has no majority.
 //!
 //! - `kinds`: one row for each kind of condition
-//! - `source`: gathering the facts from all nodes
+//! - `source`, `stalls`: gathering the facts from all nodes, and from the outboxes
 //! - `observation`, `backup`: finding the conditions in them
 //! - `view`: `/api/v1/cluster/health`
 
@@ -12,6 +12,7 @@ pub(crate) mod backup;
 pub(crate) mod kinds;
 pub(crate) mod observation;
 pub(crate) mod source;
+mod stalls;
 pub(crate) mod view;
 
 use booking::messages::contacts::Channel;

@@ -78,6 +78,8 @@ pub struct Observation {
     /// Organizations whose payments the provider refuses, or whose account cannot charge.
     pub refused_organizations: usize,
     pub failing_payment_tasks: u64,
+    /// The kinds of work that wait, each with the minutes since any got done.
+    pub stalls: Vec<(&'static str, u64)>,
     pub backup: BackupFacts,
     pub lost_sales: usize,
     /// Why the cluster lacks a certificate for its domain or cannot renew it, and the remedy if one is known.
@@ -214,6 +216,7 @@ impl Observation {
             | Kind::CertificateFailing
             | Kind::PaymentsRefused
             | Kind::PaymentsFailing
+            | Kind::TasksStalled
             | Kind::MailPaused
             | Kind::SmsPaused => self.has_majority(),
         }
@@ -260,6 +263,9 @@ impl Observation {
         let (refused, failing) = (self.refused_organizations, self.failing_payment_tasks);
         add(Kind::PaymentsRefused, (refused > 0).then(|| format!("organisations that are affected: {refused}")));
         add(Kind::PaymentsFailing, (failing > 0).then(|| format!("payments and refunds that are waiting: {failing}")));
+        let stalls: Vec<_> =
+            self.stalls.iter().map(|(kind, minutes)| format!("{kind} for {minutes} minutes")).collect();
+        add(Kind::TasksStalled, (!stalls.is_empty()).then(|| stalls.join(", ")));
         add(Kind::ArchiveLost, self.lost_segments().cloned());
         add(Kind::LostSales, (self.lost_sales > 0).then(|| format!("waiting for a decision: {}", self.lost_sales)));
         for (kind, detail) in self.backup.conditions(self.backup_progress()) {

@@ -112,6 +112,7 @@ pub(crate) async fn observe(app: &App) -> Observation {
     }))
     .await;
     let failing_payment_tasks = metrics::failing_payment_tasks(app).await;
+    let stalls = super::stalls::find(app).await;
     let https = certificate::status(app);
     let is_failing = matches!(https.state, CertificateState::Waiting | CertificateState::Failing);
     let reason = https.error.unwrap_or_else(|| "there is none yet, and no order has failed".to_owned());
@@ -125,6 +126,7 @@ pub(crate) async fn observe(app: &App) -> Observation {
         pauses: Channel::ALL.into_iter().filter_map(pause).collect(),
         refused_organizations: state.merchants_with_alerts().count(),
         failing_payment_tasks,
+        stalls,
         backup: BackupFacts::read(&state, app.config.backup.is_some()),
         lost_sales: state.open_lost_sales().count(),
         certificate_failure: is_failing.then_some((reason, https.remedy)),

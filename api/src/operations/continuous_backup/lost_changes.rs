@@ -177,6 +177,9 @@ pub(crate) fn checklist(state: &State, own: OrganizationId) -> Vec<&'static str>
     let all = [
         ("erasures", true),
         ("access", true),
+        ("addresses", true),
+        ("notices", true),
+        ("letters", state.letters_of(own).next().is_some()),
         ("desk", true),
         ("exchanges", true),
         ("credit", has_gifts || state.gift_shop(own).is_some()),

@@ -95,7 +95,7 @@ impl Figures {
 }
 
 /// Calls `step` with the state until it returns no key to continue from. Yields to other tasks between steps.
-async fn in_steps<K>(app: &App, mut from: K, mut step: impl FnMut(&State, K) -> Option<K>) {
+pub(crate) async fn in_steps<K>(app: &App, mut from: K, mut step: impl FnMut(&State, K) -> Option<K>) {
     loop {
         let Some(next) = step(&app.cluster.state(), from) else { return };
         from = next;

@@ -2,7 +2,7 @@
 //! that use them are in `deploy/monitoring/`.
 
 mod cached;
-mod figures;
+pub(crate) mod figures;
 mod scrape;
 mod traffic;
 

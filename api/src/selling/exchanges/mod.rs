@@ -44,7 +44,8 @@ struct TypeChangeBody {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ExchangeBody {
-    /// The old tickets.
+    /// The old tickets. Without any, the box office adds the places of `holds` to the order, with its promo code and
+    /// its waived fees.
     #[schema(value_type = Vec<String>, max_items = 500)]
     #[serde(default)]
     tickets: Vec<TicketId>,
@@ -70,7 +71,7 @@ pub(crate) struct ExchangeBody {
     /// Staff only: ignore the limits for each buyer and each order.
     #[serde(default)]
     beyond_limit: bool,
-    /// Why a lower price is paid out in another way than the order was paid. Only the pages must give one.
+    /// Why a lower price is paid out in another way than the order was paid.
     #[serde(default)]
     #[schema(max_length = 500)]
     reason: String,

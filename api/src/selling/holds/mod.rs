@@ -12,11 +12,12 @@ use booking::command::{
 use booking::identity::api_keys::Scope;
 use booking::ids::{HoldId, OrderId, OrganizationId, ShowtimeId, TicketId};
 use booking::selling::best_available;
+use booking::selling::holds::networks::Network;
 use booking::selling::holds::{Hold, HoldState};
 use booking::selling::inventory::Inventory;
 use booking::selling::memberships::benefits::Beneficiary;
 use booking::selling::presales::Presale;
-use booking::{Added, Rejection, Resource, limits};
+use booking::{Added, Rejection, Resource, limits, rules_version};
 use documents::showtime_view::ShowtimeView;
 use raft::CommandResult;
 use serde::de::value::MapAccessDeserializer;
@@ -25,6 +26,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::{App, random_u128};
+use crate::http::client_address::is_public;
 use crate::http::outcome::CommandResultExt;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
@@ -316,6 +318,13 @@ pub(crate) fn voucher_code(code: Option<Box<str>>) -> Result<Option<Box<str>>, P
     }
 }
 
+/// The network of a visitor from the internet. A private address is the house's own, or a proxy with everybody behind it.
+fn network(app: &App, request: &WriteRequest, seller: OrganizationId) -> Option<Network> {
+    let is_visitor = request.client_ip().is_some_and(is_public) && request.caller.organization() != Some(seller);
+    let site = request.site().filter(|_| is_visitor && app.cluster.state().follows(rules_version::NETWORK_LIMITS))?;
+    Some(Network(u32::from_le_bytes(*app.tokens.hash_request(&site.to_le_bytes()).first_chunk()?)))
+}
+
 pub(crate) fn hold_command(
     app: &App,
     request: &WriteRequest,
@@ -373,7 +382,12 @@ pub(crate) fn hold_command(
     let blocked = Added(body.overrides.contains(&Override::Blocked).then_some(()));
     let overrides = Overrides { before_sale, after_sale, group, blocked };
     Ok(match (staff, permission) {
-        (None, HoldPermission::Open | HoldPermission::Proved(_)) => hold,
+        (None, HoldPermission::Open | HoldPermission::Proved(_)) => {
+            match network(app, request, showtime_view.showtime.organization) {
+                Some(network) => hold.with_access(Access::Visitor(network)),
+                None => hold,
+            }
+        }
         (None, HoldPermission::Admitted(entrance)) => hold.with_access(Access::Queue(entrance)),
         (Some(organization), _) => hold.with_access(Access::Staff { organization, overrides }),
     })
@@ -382,7 +396,8 @@ pub(crate) fn hold_command(
 #[utoipa::path(post, path = "/api/v1/showtimes/{showtime}/holds", tag = "Holds and orders", summary = "Hold seats",
     description = "All or nothing. Needs no authentication: the `token` in the response gives access to the hold. 404 \
         while the event or the showtime is a draft; 409 `not-on-sale` if tickets are not on sale now. `detail` says \
-        which. 429 `queue-required` without an admitted `X-Queue-Ticket` if there is a queue.",
+        which. 429 `queue-required` without an admitted `X-Queue-Ticket` if there is a queue. 409 with the reason \
+        `network-limit` if too many of the places that are left have been held from the caller's IP address.",
     params(TicketHeader, ProofHeader, MemberHeader), request_body = HoldBody,
     responses((status = 201, description = "The hold", body = HoldJson)))]
 pub(crate) async fn place(
@@ -467,7 +482,8 @@ async fn showtime_view_for(app: &App, hold: &Hold, result: &CommandResult<Arc<Ho
 
 #[utoipa::path(post, path = "/api/v1/holds/{hold}/extend", tag = "Holds and orders", summary = "Extend a hold",
     description = "By the showtime's usual hold time, starting now. By default, further extensions are granted \
-        while they gain a minute and nobody is waiting for places.",
+        while they gain a minute and nobody is waiting for places. Staff who are signed in and may sell always get \
+        one, until two hours after the hold was placed.",
     responses((status = 200, description = "The hold", body = HoldJson)))]
 pub(crate) async fn extend(
     AxumState(app): AxumState<App>,

@@ -9,6 +9,7 @@ use booking::selling::orders::Quote;
 use documents::money::format_decimal;
 
 use crate::app::App;
+use crate::customers::household;
 use crate::finance::merchants::method;
 use crate::http::problem::{Kind, Problem};
 use crate::http::write_request::WriteRequest;
@@ -29,7 +30,10 @@ pub(super) async fn check(app: &App, request: &WriteRequest, order: &PlaceOrder,
     app.find(are_known).await?;
     // If no price can be calculated, the rules decide: they reject the order or, for a retry whose holds already belong
     // to an order, return the recorded reply.
-    let Some((organization, cost)) = due(&app.cluster.state(), order) else { return Ok(()) };
+    let Some(Cost { organization, total, due: cost }) = cost_of(&app.cluster.state(), order) else { return Ok(()) };
+    if total.amount == 0 {
+        household::check_free_joining(&app.cluster.state(), &request.caller, organization, &order.buyer)?;
+    }
     if cost.amount == 0 || matches!(order.pay, Pay::Remote { rest: PayRest::Transfer, .. }) {
         // A buyer who pays nothing now could enter anybody's address, so the e-mail rate limit applies.
         return if order.organization.is_some() { Ok(()) } else { request.limit_message_rate(app) };
@@ -46,14 +50,21 @@ pub(crate) fn check_minimum(app: &App, organization: OrganizationId, cost: Money
     check_minimum_of(app, organization, cost, "order", advice)
 }
 
-/// The selling organization and the amount due after gift vouchers. `None` if the rules would reject the order.
-fn due(state: &State, order: &PlaceOrder) -> Option<(OrganizationId, Money)> {
+struct Cost {
+    organization: OrganizationId,
+    total: Money,
+    /// What is left after gift vouchers.
+    due: Money,
+}
+
+/// `None` if the rules would reject the order.
+fn cost_of(state: &State, order: &PlaceOrder) -> Option<Cost> {
     let lines = order.lines.as_deref().cloned().unwrap_or_default();
     let Quote { organization, total, parts, .. } =
         state.quote_with_lines(&order.holds, &lines, order.organization, order.voucher.as_deref(), None).ok()?;
-    let Pay::Remote { gifts, .. } = &order.pay else { return Some((organization, total)) };
+    let Pay::Remote { gifts, .. } = &order.pay else { return Some(Cost { organization, total, due: total }) };
     let covered: i64 = state.gift_tenders(organization, gifts, total, &parts).ok()?.iter().map(|one| one.amount).sum();
-    Some((organization, Money { amount: total.amount - covered, ..total }))
+    Some(Cost { organization, total, due: Money { amount: total.amount - covered, ..total } })
 }
 
 /// Rejects an amount below the provider's minimum.

@@ -21,7 +21,7 @@ pub(super) struct ExchangeJson<'a> {
     #[schema(value_type = String)]
     id: ExchangeId,
     at: Time,
-    /// The old tickets.
+    /// The old tickets. There are none if tickets were only added.
     #[schema(value_type = Vec<String>)]
     tickets: &'a [TicketId],
     #[schema(value_type = Vec<String>)]

@@ -218,7 +218,7 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
     if let Pay::Remote { gifts, .. } = &order.pay {
         shop::limit_code_attempts(&app, &request, tenant, gifts).await?;
     }
-    ask_who(&app, &request.caller, &order, body.buyer.if_name_differs.unwrap_or_default()).await?;
+    ask_who(&app, &request.caller, &order, body.buyer.if_name_differs).await?;
     costs::check(&app, &request, &order, is_free).await?;
     let result = app.propose(&request, tenant, order).await?;
     result.accepted_or(|rejection| answers::rejection_problem(&request, rejection))?;
@@ -232,23 +232,26 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
     Ok(ApiResponse::created(&json)?.with_result(&result))
 }
 
-/// Asks who is meant, if the order has something that belongs to a person and does not name the customer.
-async fn ask_who(app: &App, caller: &Caller, order: &PlaceOrder, answer: IfNameDiffers) -> Result<(), Problem> {
+/// Asks who is meant, if the order does not name the customer and has something that belongs to a person, or the box
+/// office wants to be asked.
+async fn ask_who(app: &App, caller: &Caller, order: &PlaceOrder, answer: Option<IfNameDiffers>) -> Result<(), Problem> {
     let mut own = order.lines.iter().flat_map(|lines| &lines.memberships).filter(|one| !one.is_gift);
     let scheme = own.next().map(|one| one.scheme);
+    let desk = order.organization.filter(|_| order.pay.is_at_desk() && answer == Some(IfNameDiffers::Ask));
     // A renewal has its customer already.
     let seller = |state: &State| {
         let holds: Vec<_> = order.holds.iter().map(|id| state.hold(*id)).collect::<Option<_>>()?;
         let seats = holds.iter().filter_map(|hold| Some((hold.organization, hold.package.as_ref()?.seats.first()?)));
         let (renewed, new): (Vec<_>, Vec<_>) = seats.partition(|(_, seat)| seat.right.is_some());
         let of_scheme = scheme.and_then(|id| Some(state.scheme(id)?.organization));
-        Some(of_scheme.or(new.first().map(|(organization, _)| *organization)).filter(|_| renewed.is_empty()))
+        let desk = desk.filter(|_| !order.holds.iter().any(|id| state.is_reserved_for(*id, &order.buyer)));
+        Some(of_scheme.or(new.first().map(|(organization, _)| *organization)).or(desk).filter(|_| renewed.is_empty()))
     };
     let Some(organization) = app.find(seller).await?.flatten().filter(|_| order.customer.is_none()) else {
         return Ok(());
     };
     app.cluster.linearizable().await?;
-    household::ask_who(&app.cluster.state(), caller, organization, (&order.buyer, answer))
+    household::ask_who(&app.cluster.state(), caller, organization, (&order.buyer, answer.unwrap_or_default()))
 }
 
 /// Waits until the provider has created the payment page, or for [`PAYMENT_PAGE_TIMEOUT`], and returns the order as it

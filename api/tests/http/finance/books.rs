@@ -5,6 +5,7 @@ use std::sync::Arc;
 use raft::ManualClock;
 use serde_json::{Value, json};
 
+use crate::identity::accounts::invite_member;
 use crate::messages::mailings::tick;
 use crate::support::{Fixture, Node, TestResponse, id};
 
@@ -297,4 +298,36 @@ async fn no_organization_sees_or_touches_the_books_of_another() {
     let report =
         node.with_token(key, "GET", &format!("/api/v1/reports?showtime={}", fixture.showtime), &Value::Null).await;
     assert_eq!(report.expect(200)["sections"], json!([]));
+}
+
+#[tokio::test]
+async fn the_next_clerk_sees_what_was_left_and_takes_cash_only_in_a_till() {
+    let node = &Node::start().await;
+    let fixture = Fixture::build(node).await;
+    let organization = id(&get(node, "/organizations").await["items"][0]);
+    let clerk = invite_member(node, &node.key, &organization, "clerk@example.org", "box_office").await;
+    let sell_by = async |place, method| {
+        let payment = json!({ "method": "box_office", "tenders": [{ "method": method }] });
+        let body = json!({ "holds": [id(&hold(node, &fixture, &[place]).await)], "payment": payment });
+        clerk.request(node, "POST", "/api/v1/orders", &body).await
+    };
+    sell_by("1-1", "cash").await.expect(201);
+    let till =
+        id(&post(node, "/tills", json!({ "desk": "Foyer", "currency": "EUR", "float": 15_000 })).await.expect(201));
+    post(node, &format!("/tills/{till}/close"), json!({ "counted": [{ "value": 5_000, "count": 3 }] }))
+        .await
+        .expect(200);
+    assert_eq!(sell_by("1-2", "cash").await.expect(409)["reason"], "till-required");
+    sell_by("1-3", "card").await.expect(201);
+
+    let current = clerk.request(node, "GET", "/api/v1/tills/current", &Value::Null).await.expect(200);
+    let drawer = &current["drawers"][0];
+    assert_eq!(json!([current["required"], drawer["desk"], drawer["left"]]), json!([true, "Foyer", 15_000]));
+    let mut opening = json!({ "desk": "foyer", "currency": "EUR", "float": 20_000, "found": 13_000 });
+    let refused = clerk.request(node, "POST", "/api/v1/tills", &opening).await;
+    assert_eq!(refused.expect(422)["reason"], "difference-needs-reason");
+    opening["reason"] = json!("A note is missing");
+    assert_eq!(clerk.request(node, "POST", "/api/v1/tills", &opening).await.expect(201)["expected_cash"], 20_000);
+    assert_eq!(get(node, "/reports?by=method").await["sections"][0]["money"]["differences"], -2_000);
+    sell_by("1-4", "cash").await.expect(201);
 }

@@ -142,6 +142,9 @@ async fn mistakes_are_corrected_with_a_reason_and_an_audit_entry() {
     let sale = format!("/orders/{}", id(&sale));
     let change = json!({ "reason": "Paid by card", "tenders": [{ "method": "card" }] });
     let posting = last_posting(&node, &format!("{sale}/payments")).await;
+    let to_invoice = json!({ "reason": "Pays later", "tenders": [{ "method": "invoice" }] });
+    let refused = post(&node, &format!("{posting}/method-changes"), to_invoice).await;
+    assert_eq!(refused.expect(422)["reason"], "invoice-needs-name");
     post(&node, &format!("{posting}/method-changes"), change).await.expect(201);
     assert_eq!(get(&node, &sale).await["payments"][0]["kind"], "card");
 

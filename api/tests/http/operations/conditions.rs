@@ -1,9 +1,19 @@
 //! Health conditions: which are found in what the nodes say, when they are over, and who reports them.
 
+use std::sync::Arc;
+
 use api::internals::operations::conditions::{BackupFacts, NodeFacts, ObservedNode};
 use api::{BackupProgress, ConditionKind as Kind, Observation};
+use booking::command::ReportMessage;
+use booking::ids::MessageId;
 use booking::messages::contacts::Channel;
 use booking::messages::pauses::{PauseCause, PauseReason};
+use booking::{Command, Request};
+use raft::{Clock as _, ManualClock, SystemClock};
+use serde_json::Value;
+
+use crate::messages::mailings::{sell, tick};
+use crate::support::{Fixture, Node};
 
 const NOW_MS: u64 = 1_800_000_000_000;
 const DAY_MS: u64 = 86_400_000;
@@ -164,4 +174,28 @@ fn every_kind_has_an_alert_rule_a_row_in_the_manual_and_texts_on_the_page() {
         assert!(manual.lines().any(|row| row.contains(&format!("`{name}`")) && row.contains(rule)), "{name}");
         assert!(page.contains(&format!("system.{name}.remedy")), "{name}");
     }
+}
+
+#[tokio::test]
+async fn e_mails_that_wait_while_none_leaves_are_reported_whatever_the_cause() {
+    let clock = Arc::new(ManualClock::new(SystemClock.wall_ms()));
+    let node = &Node::start_with_config(clock.clone(), |config| config.sends_email = true).await;
+    let fixture = Fixture::build(node).await;
+    let stall_after = async |minutes: u64| {
+        clock.advance(minutes * 60_000);
+        tick(node).await;
+        let health = node.staff("GET", "/api/v1/cluster/health", &Value::Null).await.expect(200);
+        let mut all = health["conditions"].as_array().unwrap().iter();
+        all.find(|one| one["kind"] == "tasks_stalled").map(|one| one["detail"].as_str().unwrap().to_owned())
+    };
+    assert_eq!(stall_after(60).await, None, "nothing waits");
+    sell(node, &fixture, &["1-1"], "ada").await;
+    sell(node, &fixture, &["1-2"], "bea").await;
+    assert_eq!(stall_after(4).await, None);
+    assert_eq!(stall_after(2).await.as_deref(), Some("e-mails for 6 minutes"));
+    let id = node.cluster.state().messages_from(MessageId(0)).next().unwrap().id;
+    let sent = Command::ReportMessage(ReportMessage { id, error: None });
+    node.cluster.propose(None, Request::from_node(sent)).await.unwrap();
+    assert_eq!(stall_after(4).await, None, "one has just left");
+    assert_eq!(stall_after(1).await.as_deref(), Some("e-mails for 5 minutes"));
 }

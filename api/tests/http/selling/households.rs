@@ -61,7 +61,7 @@ async fn the_desk_asks_who_is_meant_and_the_husband_gets_his_own_membership() {
 }
 
 #[tokio::test]
-async fn a_subscription_is_asked_about_and_tickets_are_not_but_share_the_limit() {
+async fn a_subscription_is_asked_about_and_tickets_are_not_by_default_but_share_the_limit() {
     let node = Node::start().await;
     let (fixture, (_, her)) = (Fixture::build(&node).await, with_member(&node).await);
     let season = Season::create(&node, &fixture).await;
@@ -73,7 +73,8 @@ async fn a_subscription_is_asked_about_and_tickets_are_not_but_share_the_limit()
 
     let hold =
         async |place| id(&node.buyer("POST", &fixture.holds_path(), &json!({"places": [place]})).await.expect(201));
-    let order = sell(&node, json!({"holds": [hold("1-3").await]}), buyer("Oma", "ask")).await.expect(201);
+    let order =
+        sell(&node, json!({"holds": [hold("1-3").await]}), json!({"name": "Oma", "email": HOME})).await.expect(201);
     assert_eq!(order["customer"], her);
     call(&node, "PATCH", &format!("showtimes/{}", fixture.showtime), &json!({"max_places_per_buyer": 2}))
         .await
@@ -197,4 +198,79 @@ async fn a_download_has_nothing_of_the_partners_membership() {
     let file = get(node, &format!("customers/{him}/data")).await;
     assert_eq!(file["messages"].as_array().unwrap().len(), 1);
     assert!(!file.to_string().contains(hers.as_str().unwrap()), "{file}");
+}
+
+#[tokio::test]
+async fn a_partners_phone_number_and_consent_never_go_on_the_other_record() {
+    let node = &Node::start().await;
+    let (fixture, (_, her)) = (Fixture::build(node).await, with_member(node).await);
+    let hold =
+        async |place| id(&node.staff("POST", &fixture.holds_path(), &json!({"places": [place]})).await.expect(201));
+    let before = get(node, &format!("customers/{her}")).await;
+    let mut hans = json!({"name": "Hans Schäfer", "email": HOME, "phone": "0172 4444444"});
+    sell(node, json!({"holds": [hold("1-1").await], "marketing_consent": "News?"}), hans.clone()).await.expect(201);
+    let mut reservation = hans.clone();
+    reservation["hold"] = json!(hold("1-2").await);
+    call(node, "POST", "reservations", &reservation).await.expect(201);
+
+    hans["if_name_differs"] = json!("ask");
+    assert_eq!(sell(node, json!({"holds": [hold("1-3").await]}), hans).await.expect(409)["reason"], "name-differs");
+    reservation["if_name_differs"] = json!("ask");
+    call(node, "POST", "reservations", &reservation).await.expect(201);
+    reservation["hold"] = json!(hold("1-4").await);
+    assert_eq!(call(node, "POST", "reservations", &reservation).await.expect(409)["customers"][0]["id"], her);
+    reservation["if_name_differs"] = json!("other_person");
+    let him = call(node, "POST", "reservations", &reservation).await.expect(201)["customer"].take();
+    assert_eq!(get(node, &format!("customers/{}", him.as_str().unwrap())).await["phone"], "0172 4444444");
+    let after = get(node, &format!("customers/{her}")).await;
+    assert_eq!([&after["phone"], &after["consents"]], [&before["phone"], &before["consents"]]);
+}
+
+#[tokio::test]
+async fn somebody_joins_a_household_in_the_shop_only_by_paying_and_the_address_is_told() {
+    let shop = crate::finance::payments::Shop::start(std::sync::Arc::new(raft::SystemClock)).await;
+    let (node, (friends, her)) = (&shop.node, with_member(&shop.node).await);
+    let mut orders = Vec::new();
+    for name in ["Mallory", "Hans Schäfer"] {
+        let body = json!({"memberships": [{"scheme": friends}], "buyer": buyer(name, "other_person"),
+            "payment": {"method": "mock"}});
+        orders.push(node.buyer("POST", "/api/v1/membership-orders", &body).await.expect(201));
+    }
+    crate::messages::mailings::tick(node).await;
+    assert_eq!(get(node, "customers").await["items"].as_array().unwrap().len(), 1);
+    for fact in ["created", "authorised", "captured"] {
+        shop.send_webhook(&orders[1], fact).await.expect(200);
+    }
+    let housemates = get(node, &format!("customers/{her}")).await["household_members"].take();
+    assert_eq!((housemates.as_array().unwrap().len(), &housemates[0]["name"]), (1, &json!("Hans Schäfer")));
+    assert_eq!([periods(node, &her).await, periods(node, &id(&housemates[0])).await], [1, 1]);
+    let mails = get(node, &format!("mails?to={HOME}")).await.to_string();
+    assert!(mails.contains("Hans Schäfer now shares your e-mail address") && !mails.contains("Mallory"), "{mails}");
+
+    let tiers = json!([{"id": "t1", "name": "All", "price": {"amount": 0, "currency": "EUR"}, "categories": ["All"]}]);
+    call(node, "PATCH", &format!("showtimes/{}", shop.fixture.showtime), &json!({"price_tiers": tiers}))
+        .await
+        .expect(200);
+    let hold = node.buyer("POST", &shop.fixture.holds_path(), &json!({"places": ["1-1"]})).await.expect(201);
+    let free = json!({"holds": [id(&hold)], "buyer": buyer("Mallory", "other_person"), "payment": {"method": "free"}});
+    let refused = node.with_token(hold["token"].as_str().unwrap(), "POST", "/api/v1/orders", &free).await;
+    assert_eq!(refused.expect(409)["reason"], "address-unproved");
+}
+
+#[tokio::test]
+async fn a_shared_address_opens_nobodys_own_phone_address_or_access_needs() {
+    let node = &Node::start().await;
+    let (friends, her) = with_member(node).await;
+    let private = ["otto@example.org", "0172 4444444", "Second Home 1", "Uses a wheelchair"];
+    let otto = json!({"name": "Otto", "emails": [private[0], HOME], "phone": private[1], "postal_address": private[2],
+        "access_needs": private[3], "household": her});
+    let him = id(&call(node, "POST", "customers", &otto).await.expect(201));
+    call(node, "POST", "memberships", &json!({"scheme": friends, "customer": him})).await.expect(201);
+    for (email, is_shown) in [(HOME, false), (private[0], true)] {
+        let device = sign_in_by_link(node, email).await;
+        for path in ["/api/v1/account/customer-records", "/api/v1/account/data"] {
+            let all = device.request(node, "GET", path, NONE).await.expect(200).to_string();
+            assert!(all.contains("Otto") && private.iter().all(|text| all.contains(text) == is_shown), "{all}");
+        }
+    }
 }

@@ -1,6 +1,7 @@
 //! Tests of `api/src/selling`, through the router.
 
 mod access;
+mod adding;
 pub(crate) mod answers;
 mod attendees;
 pub(crate) mod booking_references;
@@ -20,6 +21,7 @@ pub(crate) mod imports;
 mod lines;
 pub(crate) mod live;
 pub(crate) mod memberships;
+mod networks;
 mod one_link;
 pub(crate) mod packages;
 mod page_cases;

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::memberships::{create_friends, grant, mailed_token};
 use super::packages::{Season, call, get};
 use super::waitlist::{join_body, newest_email, sell_out, waitlist_path};
-use crate::identity::accounts::{Browser, cookie, invite_member, latest_link};
+use crate::identity::accounts::{Browser, PASSWORD, cookie, invite_member, latest_link, register};
 use crate::messages::mailings::sell;
 use crate::support::{Fixture, Node, TestResponse, id};
 
@@ -205,4 +205,42 @@ async fn an_alert_follows_a_new_address() {
     node.buyer("POST", &format!("/api/v1/{path}/sale-alerts"), &json!({"email": ADA})).await.expect(202);
     call(&node, "PATCH", &format!("customers/{customer}"), &json!({"emails": [NEW]})).await.expect(200);
     assert_eq!(node.cluster.state().alerts().map(|(_, alert)| alert.to.to_string()).collect::<Vec<_>>(), [NEW]);
+}
+
+async fn is_known(node: &Node, device: &Browser) -> bool {
+    own(node, device, "sessions/status").await["email"] == ADA
+}
+
+#[tokio::test]
+async fn a_lost_device_is_listed_and_signed_out_from_the_account_or_from_another_device() {
+    let node = &Node::start().await;
+    let account = register(node, ADA).await;
+    let password = json!({"current": PASSWORD, "new": "another password"});
+    for way in 0..4 {
+        let lost = sign_in_by_link(node, ADA).await;
+        let listed = own(node, &account, "sessions").await["items"].as_array().unwrap().last().unwrap().clone();
+        assert!(listed["by_link"] == true && is_known(node, &lost).await);
+        match way {
+            0 => account.request(node, "DELETE", &format!("/api/v1/sessions/{}", id(&listed)), NONE).await.expect(204),
+            1 => account.request(node, "DELETE", "/api/v1/sessions", NONE).await.expect(204),
+            2 => account.request(node, "PUT", "/api/v1/account/password", &password).await.expect(200),
+            _ => sign_in_by_link(node, ADA).await.request(node, "DELETE", "/api/v1/sessions", NONE).await.expect(204),
+        };
+        assert!(!is_known(node, &lost).await && is_known(node, &account).await, "{way}");
+    }
+}
+
+#[tokio::test]
+async fn another_organization_cannot_sign_a_customer_out() {
+    let node = &Node::start().await;
+    sell(node, &Fixture::build(node).await, &["1-1"], "ada").await;
+    let phone = sign_in_by_link(node, ADA).await;
+    let other = call(node, "POST", "organizations", &json!({"name": "Other"})).await.expect(201);
+    let post = async |path: &str, body: Value| {
+        node.with_token(other["key"].as_str().unwrap(), "POST", &format!("/api/v1/{path}"), &body).await
+    };
+    let customer = id(&post("customers", json!({"name": "Ada", "emails": [ADA]})).await.expect(201));
+    post(&format!("customers/{customer}/links"), Value::Null).await.expect(204);
+    post(&format!("organizations/{}/erasures", id(&other)), json!({"email": ADA})).await.expect(200);
+    assert!(is_known(node, &phone).await);
 }

@@ -102,6 +102,16 @@ pub struct OpenTill {
     pub desk: Box<str>,
     pub float: Money,
     pub cash_step: i64,
+    /// Present if the clerk has counted the drawer before adding or removing cash.
+    pub found: Added<FoundCash, 13>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FoundCash {
+    /// In minor units.
+    pub amount: i64,
+    /// Why it is not what the last closing left.
+    pub reason: Box<str>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::finance::terminations::Declaration;
+use crate::finance::terminations::{Declaration, Termination};
 use crate::ids::{MembershipId, OrderId, OrganizationId, RefundId, TerminationId};
 use crate::{Added, rules_version};
 
@@ -15,13 +15,15 @@ pub struct DeclareTermination {
     pub order: Option<OrderId>,
     /// Present if the sender has proved that the order is theirs. The notice is then carried out, if it can be.
     pub refund: Option<RefundId>,
-    /// Only when it is repeated after a restore.
+    /// Only when rules 12 repeated it after a restore.
     pub received_at_ms: Option<u64>,
     /// Instead of an order: the membership that is meant beyond doubt. `refund` then says that its member has proved
     /// who they are.
     pub membership: Added<MembershipId, 13>,
     /// The refund that the sender has been shown, in minor units. With another one, the notice stays open.
     pub expected_refund: Added<i64, 13>,
+    /// After a restore: the notice as the old cluster had it, which is stored instead.
+    pub restored: Added<Box<Termination>, 13>,
 }
 
 /// Append-only.

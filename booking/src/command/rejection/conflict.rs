@@ -327,4 +327,8 @@ reasons! {
     NotAdmitted => "the ticket has not been admitted",
     OnlyForHolders => "this showtime is only for holders of a pass or for members, who book under their own address",
     OneTicketEach { left: u32 } => "this showtime has one ticket for each pass or member, and you have {left} left",
+    NoValidTicket => "tickets can be added only to an order that has a valid one: start a new sale",
+    TillRequired => "this organization uses tills: open yours before you take or pay out cash",
+    NetworkLimit => "too many places have been held from your network without being paid for: pay for those, or try \
+        again in a few minutes",
 }

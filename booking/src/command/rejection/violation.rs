@@ -186,6 +186,7 @@ reasons! {
     StepPrice => "an early price with a number of tickets must be below the regular price, and differ from the others",
     PassOfSeveralEvents => "a pass is for showtimes of one event, and cannot be continuing",
     OnlyForCode => "a showtime can be only for members or for holders of a package, not for a promo code",
+    InvoiceNeedsName => "an invoice needs somebody who owes it: add the buyer's name to the order first",
 }
 
 reasons! {

@@ -307,6 +307,11 @@ fn new_tenders(state: &State, manual: &ManualPosting, input: &DeskPaymentInput) 
     if paid.is_on_invoice() && sold.any(|line| !line.kind().booking().is_takings) {
         return Err(Violation::LineNeedsPayment.into());
     }
+    let owner = kind.order().and_then(|id| state.order(id));
+    let is_nameless = owner.is_some_and(|order| order.buyer.name.trim().is_empty());
+    if paid.is_on_invoice() && is_nameless && state.follows(rules_version::REQUIRED_TILLS) {
+        return Err(Violation::InvoiceNeedsName.into());
+    }
     if paid.amount().abs() != due {
         return Err(Violation::TendersDiffer { sum: paid.amount().abs(), due }.into());
     }

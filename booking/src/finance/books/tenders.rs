@@ -184,6 +184,9 @@ impl Desk {
             {
                 return Err(Violation::DuplicateTender.into());
             }
+            if is_cash && till.is_none() && state.requires_till(self.organization, self.clerk) {
+                return Err(Conflict::TillRequired.into());
+            }
             if is_cash {
                 tender.amount = round(requested, step);
                 rounding = sign * (tender.amount - requested);

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use itertools::Itertools as _;
 use serde::{Deserialize, Serialize};
 
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
@@ -177,6 +178,13 @@ pub(crate) fn open(state: &mut State, cx: &mut Context, actor: Actor, c: &OpenTi
     if state.open_tills(c.organization).count() >= limits::OPEN_TILLS_MAX {
         return Err(text::too_many("open tills", limits::OPEN_TILLS_MAX));
     }
+    let left = left_in_drawer(state, c);
+    let (found, reason) = c.found.as_ref().map_or((left, ""), |found| (found.amount, &found.reason));
+    text::between("found", found, 0, limits::TENDER_MAX)?;
+    text::at_most("reason", reason, limits::REASON_CHARS_MAX)?;
+    if found != left && reason.trim().is_empty() {
+        return Err(Violation::DifferenceNeedsReason.into());
+    }
     let till = Till {
         id: c.id,
         organization: c.organization,
@@ -193,18 +201,22 @@ pub(crate) fn open(state: &mut State, cx: &mut Context, actor: Actor, c: &OpenTi
     };
     let till = Arc::new(till);
     state.books.tills.insert(&mut cx.journal, c.id, till.clone());
-    let from_safe = till.float - left_in_drawer(state, &till);
+    if found != left {
+        post_cash(state, cx, &till, PostingKind::Difference, actor, found - left, reason);
+    }
+    let from_safe = till.float - found;
     if from_safe != 0 && state.follows(rules_version::CORRECTIONS) {
         post_cash(state, cx, &till, PostingKind::Float, actor, from_safe, "");
     }
     reply(state, c.id)
 }
 
-/// The cash that the last closing at a till's desk left in the drawer.
-fn left_in_drawer(state: &State, till: &Till) -> i64 {
-    let mut closed = state.closed_tills(till.organization, u32::MAX).take(limits::CLOSINGS_SEARCHED_MAX);
-    let last = closed.find(|other| other.currency == till.currency && other.desk.eq_ignore_ascii_case(&till.desk));
-    last.and_then(|last| last.closing.as_ref()).map_or(0, |closing| closing.next_float)
+/// The cash that the last closing at the desk left in the drawer.
+fn left_in_drawer(state: &State, c: &OpenTill) -> i64 {
+    let last = state
+        .last_closings(c.organization)
+        .find(|(till, _)| till.currency == c.float.currency && till.desk.eq_ignore_ascii_case(&c.desk));
+    last.map_or(0, |(_, closing)| closing.next_float)
 }
 
 fn reply(state: &State, id: TillId) -> Result<Arc<Till>, Rejection> {
@@ -492,6 +504,21 @@ impl State {
     pub fn closed_tills(&self, organization: OrganizationId, end: u32) -> impl Iterator<Item = &Arc<Till>> {
         let numbers = self.books.tills.index().closed.range((organization, 0)..(organization, end));
         numbers.rev().filter_map(|(_, id)| self.till(*id))
+    }
+
+    /// The last closing of each desk in each currency, newest first.
+    pub fn last_closings(&self, organization: OrganizationId) -> impl Iterator<Item = (&Till, &Closing)> {
+        let recent = self.closed_tills(organization, u32::MAX).take(limits::CLOSINGS_SEARCHED_MAX);
+        let last = recent.unique_by(|till| (till.desk.to_ascii_lowercase(), till.currency));
+        last.filter_map(|till| Some((&**till, till.closing.as_deref()?)))
+    }
+
+    /// Whether this clerk's cash has to go through a till, so that it is in a closing report. A program is no clerk.
+    pub fn requires_till(&self, organization: OrganizationId, clerk: Actor) -> bool {
+        matches!(clerk, Actor::User(_))
+            && self.follows(rules_version::REQUIRED_TILLS)
+            && !self.uses_other_register(organization)
+            && self.tills_before(organization, TillId(u128::MAX)).next().is_some()
     }
 
     /// The clerk's open till, if any.

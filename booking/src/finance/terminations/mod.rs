@@ -161,6 +161,21 @@ impl Termination {
         }
     }
 
+    /// The command that brings this notice back after a restore.
+    pub(crate) fn restoring(&self) -> DeclareTermination {
+        DeclareTermination {
+            id: self.id,
+            organization: self.organization,
+            declaration: self.declaration.clone(),
+            order: self.order,
+            refund: None,
+            received_at_ms: None,
+            membership: self.membership,
+            expected_refund: Added(None),
+            restored: Added(Some(self.clone().into())),
+        }
+    }
+
     fn contract_key(&self) -> Option<u128> {
         self.order.map(|id| id.0).or(self.membership.map(|id| id.0))
     }
@@ -197,6 +212,24 @@ fn has_room(state: &State, new: &Termination) -> bool {
         && from_sender.filter(|one| !one.is_proved).count() < limits::TERMINATIONS_PER_DAY_MAX
 }
 
+/// Stores a notice that a restore has lost, without writing to its sender again. The search for lost sales finds its
+/// refund, so only what a cancellation does without money is repeated.
+fn restore(state: &mut State, cx: &mut Context, by: Actor, lost: &Termination) -> Result<(), Rejection> {
+    let is_carried_out = |one: &Termination| matches!(one.state, TerminationState::CarriedOut(_));
+    let was_carried_out = state.termination(lost.id).is_some_and(|one| is_carried_out(one));
+    if was_carried_out && !is_carried_out(lost) {
+        return Ok(());
+    } else if is_carried_out(lost) && !was_carried_out && lost.declaration.cancels_at.is_some() {
+        lost.order.map(|id| refunds::find(state, id, None)).transpose()?;
+        let mut for_term = lost.clone();
+        for_term.declaration.cancels_at = Some(Ending::Term);
+        // A contract that has ended already is refused, and needs nothing.
+        let _ = effect::carry_out(state, cx, by, &mut for_term, RefundId(lost.id.0), Some(0))?;
+    }
+    state.terminations.all.insert(&mut cx.journal, lost.id, Arc::new(lost.clone()));
+    Ok(())
+}
+
 pub(crate) fn declare(
     state: &mut State,
     cx: &mut Context,
@@ -205,7 +238,9 @@ pub(crate) fn declare(
 ) -> Result<TerminationId, Rejection> {
     require_organization(state, c.organization)?;
     c.declaration.check()?;
-    if state.termination(c.id).is_some() {
+    if let Some(lost) = c.restored.as_deref() {
+        return restore(state, cx, by, lost).map(|()| c.id);
+    } else if state.termination(c.id).is_some() {
         return Ok(c.id);
     }
     let mut termination = Termination::new(c, cx.now_ms);

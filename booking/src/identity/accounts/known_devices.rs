@@ -10,7 +10,7 @@ use crate::ids::{LinkId, OrganizationId, SessionId, ShowtimeId, UserId};
 use crate::messages::MessageKind;
 use crate::state::{Context, State};
 use crate::store::digest;
-use crate::{Added, limits};
+use crate::{Added, limits, rules_version};
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct SignInMessage {
@@ -23,7 +23,7 @@ pub struct SignInMessage {
     pub showtime: Option<ShowtimeId>,
 }
 
-fn user_id(email: &str) -> UserId {
+pub(super) fn user_id(email: &str) -> UserId {
     UserId(digest::hash(("known device", text::address_key(email))))
 }
 
@@ -83,4 +83,16 @@ pub(crate) fn follow(state: &mut State, cx: &mut Context, c: &FollowSignInLink) 
 pub(crate) fn forget(state: &mut State, cx: &mut Context, email: &str) {
     sessions::end_all(state, cx, user_id(email), None);
     links::remove_all(state, cx, email, LinkPurpose::SignIn);
+}
+
+/// As [`forget`], unless the address is that of another organization's customer too. Any organization can make a
+/// customer with any address, and must not be able to sign out those of the others.
+pub(crate) fn forget_for(state: &mut State, cx: &mut Context, organization: OrganizationId, email: &str) {
+    let is_shared = state.follows(rules_version::DEVICE_SIGN_OUTS)
+        && state
+            .organizations()
+            .any(|other| other.id != organization && state.customer_by_email(other.id, email).is_some());
+    if !is_shared {
+        forget(state, cx, email);
+    }
 }

@@ -6,13 +6,13 @@ use std::sync::Arc;
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{BeginSession, EndSessions};
-use crate::identity::accounts::{Proof, Session, passkeys, second_factor};
+use crate::identity::accounts::{Proof, Session, known_devices, passkeys, second_factor};
 use crate::identity::openid::grants;
 use crate::ids::{SessionId, UserId};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
-use crate::{Added, limits};
+use crate::{Added, limits, rules_version};
 
 pub(crate) fn begin(state: &mut State, cx: &mut Context, c: &BeginSession) -> Result<SessionId, Rejection> {
     let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Resource::User))?;
@@ -50,6 +50,12 @@ pub(super) fn insert(state: &mut State, cx: &mut Context, session: Session) -> S
     id
 }
 
+/// The user that the known devices with an account's address have.
+fn devices_of(state: &State, user: UserId) -> Option<UserId> {
+    let account = state.user(user).filter(|_| state.follows(rules_version::DEVICE_SIGN_OUTS))?;
+    Some(known_devices::user_id(&account.email))
+}
+
 /// Ends one session or all of them. A session that is unknown or belongs to another user is rejected as not found.
 pub(crate) fn end(state: &mut State, cx: &mut Context, c: &EndSessions) -> Result<(), Rejection> {
     match c.id {
@@ -58,7 +64,7 @@ pub(crate) fn end(state: &mut State, cx: &mut Context, c: &EndSessions) -> Resul
                 .accounts
                 .sessions
                 .get(&id)
-                .filter(|s| s.user == c.user)
+                .filter(|s| s.user == c.user || Some(s.user) == devices_of(state, c.user))
                 .ok_or(Rejection::NotFound(Resource::Session))?;
             remove(state, cx, id);
         }
@@ -67,8 +73,10 @@ pub(crate) fn end(state: &mut State, cx: &mut Context, c: &EndSessions) -> Resul
     Ok(())
 }
 
+/// An account's sessions include the devices that are known by its address.
 pub(crate) fn end_all(state: &mut State, cx: &mut Context, user: UserId, except: Option<SessionId>) {
-    let sessions: Vec<SessionId> = state.sessions_of(user).map(|s| s.id).filter(|id| Some(*id) != except).collect();
+    let all = [user].into_iter().chain(devices_of(state, user)).flat_map(|user| state.sessions_of(user));
+    let sessions: Vec<SessionId> = all.map(|s| s.id).filter(|id| Some(*id) != except).collect();
     for id in sessions {
         remove(state, cx, id);
     }

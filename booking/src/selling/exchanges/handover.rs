@@ -45,12 +45,16 @@ pub(super) struct Handover<'a> {
     codes: UsedCodes,
     /// Further places join the group, whose fees may have been waived.
     group_has_no_fees: bool,
+    /// The promo code that tickets get when they are only added.
+    group_code: Option<CodeTerms>,
 }
 
 impl<'a> Handover<'a> {
     pub(super) fn new(old: &'a OldTickets<'a>, by_staff: bool, now_ms: u64) -> Self {
-        let group_has_no_fees = old.by_id.values().all(|old| old.terms.waives_fees);
-        Self { old, by_staff, now_ms, codes: UsedCodes::new(old), group_has_no_fees }
+        let group = old.group_terms();
+        let group_has_no_fees = group.iter().all(|terms| terms.waives_fees);
+        let group_code = group.iter().find_map(|terms| terms.code).filter(|_| old.tickets.is_empty());
+        Self { old, by_staff, now_ms, codes: UsedCodes::new(old), group_has_no_fees, group_code }
     }
 
     /// `new` and `pairs` have an entry for each unit of the drafts.
@@ -140,7 +144,8 @@ impl<'a> Handover<'a> {
         if share.is_some() && own.code.is_some() {
             return Err(Violation::PackageWithVoucher.into());
         }
-        let code = self.codes.choose(old.and_then(|old| old.terms.code), own.code);
+        let joined = valid_voucher(self.old.state, self.group_code, new).and(self.group_code);
+        let code = self.codes.choose(old.and_then(|old| old.terms.code), own.code.or(joined));
         let stays_free =
             |old: &OldTicket<'_>| old.terms.is_free && (old.ids.event, &old.ids.tier) == (new.event, &new.tier);
         let member = old.and_then(|old| old.terms.member).filter(|member| member.is_kept(self.old.state));

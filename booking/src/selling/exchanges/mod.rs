@@ -1,4 +1,5 @@
-//! Exchanges: some tickets of an order become void and new ones are added to the same order, in one command.
+//! Exchanges: some tickets of an order become void and new ones are added to the same order, in one command. Staff can
+//! also add tickets without taking any back.
 //!
 //! - `mod`: the record of an exchange
 //! - `rule`: what buyers may do themselves

@@ -7,7 +7,7 @@ use crate::catalogue::Showtime;
 use crate::catalogue::prices::places::Line;
 use crate::catalogue::prices::terms::{CodeTerms, Terms};
 use crate::catalogue::prices::{PriceTier, TicketType};
-use crate::command::rejection::Rejection;
+use crate::command::rejection::{Conflict, Rejection};
 use crate::command::text;
 use crate::finance::refunds;
 use crate::ids::TicketId;
@@ -61,7 +61,28 @@ impl OldTicket<'_> {
 impl<'a> OldTickets<'a> {
     pub(crate) fn new(state: &'a State, order: &'a Order, ids: &[TicketId]) -> Result<Self, Rejection> {
         text::count("tickets", ids.len(), 1, limits::GROUP_PLACES_MAX as usize)?;
-        let (tickets, mut terms) = (refunds::tickets(order, ids)?, terms::of_tickets(state, order));
+        Self::of(state, order, refunds::tickets(order, ids)?)
+    }
+
+    /// For tickets that are only added.
+    pub(super) fn none(state: &'a State, order: &'a Order) -> Result<Self, Rejection> {
+        if !order.tickets.iter().any(Ticket::is_valid) {
+            return Err(Conflict::NoValidTicket.into());
+        }
+        Self::of(state, order, Vec::new())
+    }
+
+    /// The terms of the group that further places join: the old tickets, or else all valid ones.
+    pub(super) fn group_terms(&self) -> Vec<Terms> {
+        if !self.tickets.is_empty() {
+            return self.by_id.values().map(|old| old.terms).collect();
+        }
+        let mut terms = terms::of_tickets(self.state, self.order);
+        self.order.tickets.iter().filter(|one| one.is_valid()).filter_map(|one| terms.remove(&one.id)).collect()
+    }
+
+    fn of(state: &'a State, order: &'a Order, tickets: Vec<Ticket>) -> Result<Self, Rejection> {
+        let mut terms = terms::of_tickets(state, order);
         let mut by_id = BTreeMap::new();
         for ticket in &tickets {
             let old = OldTicket {

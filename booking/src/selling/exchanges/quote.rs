@@ -280,6 +280,20 @@ fn check_targets(
     if staff.is_some_and(|staff| staff.beyond_limit) { Ok(()) } else { check_buyer_limits(state, order, &given, &new) }
 }
 
+/// Only the box office can add tickets without taking any back.
+fn old_tickets<'a>(
+    state: &'a State,
+    order: &'a Order,
+    c: &ExchangeTickets,
+    ids: &[TicketId],
+) -> Result<OldTickets<'a>, Rejection> {
+    let is_at_desk = c.staff.is_some() && (c.pay.is_at_desk() || c.pay == Pay::Free);
+    if ids.is_empty() && is_at_desk && state.follows(rules_version::ADDED_TICKETS) {
+        return OldTickets::none(state, order);
+    }
+    OldTickets::new(state, order, ids)
+}
+
 /// A ticket that could have been refunded because its showtime was called off passes on no limit.
 fn inherited_refund_terms(state: &State, order: &Order, old: &[Ticket], now_ms: u64) -> Option<RefundTerms> {
     let is_called_off = |showtime: &Arc<Showtime>| showtime.is_called_off();
@@ -304,7 +318,7 @@ impl State {
         let to_retype = || types.iter().map(|(ticket, _)| *ticket);
         let listed: BTreeSet<TicketId> = to_retype().collect();
         let ids: Vec<_> = to_retype().chain(c.tickets.iter().copied().filter(|id| !listed.contains(id))).collect();
-        let given = OldTickets::new(self, &order, &ids)?;
+        let given = old_tickets(self, &order, c, &ids)?;
         let old = &given.tickets;
         let terms = terms(self, &order, old, c.staff, now_ms)?;
         let (staying, leaving) = old.split_at(c.ticket_types.len());

@@ -167,6 +167,8 @@ pub(crate) fn change(
         return Err(Rejection::TooManyPlaces { max: held_count });
     }
     let extras = extras::for_hold(state, &showtime, wanted, hold.extras(), &choice.places, chooser.is_seller)?;
+    let network = hold.network.filter(|_| !is_seller);
+    holds::networks::check(state, &showtime, network, count.saturating_sub(held_count), cx.now_ms)?;
     allowances::hold_changed(state, cx, &showtime, actor, entrance, &hold, count)?;
 
     if let Some(entry) = offer.filter(|_| count < held_count) {

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use super::{Hold, expire_due, find, reply, set_deadline};
 use crate::catalogue::{ShowtimeDetails, ShowtimeState};
-use crate::command::ExtendHold;
 use crate::command::rejection::{Conflict, Rejection, Resource};
+use crate::command::{Actor, ExtendHold};
+use crate::identity::api_keys::Scope;
 use crate::ids::ShowtimeId;
 use crate::selling::inventory::PlaceState;
 use crate::state::{Context, State};
@@ -68,6 +69,16 @@ impl State {
     }
 }
 
+/// A clerk is serving somebody, so the limits for baskets do not apply. A key is no clerk, because a house's own shop may
+/// pass on its visitors' requests with it.
+fn is_at_desk(state: &State, cx: &Context, hold: &Hold) -> bool {
+    matches!(cx.actor, Actor::User(_))
+        && state.follows(rules_version::DESK_EXTENSIONS)
+        && state.may(cx.actor, hold.organization, Scope::Sell)
+        && state.reservation(hold.id).is_none()
+        && state.waitlists.of_hold(hold.id).is_none()
+}
+
 pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Result<Arc<Hold>, Rejection> {
     let showtime = find(state, c.id, c.organization)?.showtime;
     expire_due(state, cx, showtime);
@@ -77,8 +88,14 @@ pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Res
     if current.details.state == ShowtimeState::Cancelled {
         return Err(Rejection::NotOnSale { from_ms: None });
     }
-    state.check_extension(hold, &current.details, cx.now_ms)?;
-    let new = (cx.now_ms + current.details.hold_ttl_ms).min(hold.latest_deadline_ms);
+    let is_at_desk = is_at_desk(state, cx, hold);
+    let latest_ms = if is_at_desk {
+        hold.latest_deadline_ms.max(hold.placed_at_ms + limits::HOLD_TTL_MAX_MS)
+    } else {
+        state.check_extension(hold, &current.details, cx.now_ms)?;
+        hold.latest_deadline_ms
+    };
+    let new = (cx.now_ms + current.details.hold_ttl_ms).min(latest_ms);
     if new <= hold.expires_at_ms {
         // The deadline would not move (a repeat within the same millisecond, or a shortened TTL), so no extension is
         // used up.
@@ -87,7 +104,7 @@ pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Res
     for id in hold.other_dates().chain([c.id]) {
         let hold = reply(state, id)?;
         set_deadline(state, cx, &hold, new);
-        state.holds.all.update(&mut cx.journal, id, |hold| hold.extensions_left -= 1);
+        state.holds.all.update(&mut cx.journal, id, |hold| hold.extensions_left -= u8::from(!is_at_desk));
     }
     reply(state, c.id)
 }

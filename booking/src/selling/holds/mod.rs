@@ -1,6 +1,7 @@
 //! Holds: places kept for a buyer until a deadline. This file places and releases them. `choice` validates and prices
 //! the requested places, `change` replaces those of an active hold, `extending` gives it more time, `expiry` ends those
-//! that are due, `replacing` puts one in the place of an unpaid order, and `on_sale` says who may hold any.
+//! that are due, `replacing` puts one in the place of an unpaid order, `on_sale` says who may hold any, and `networks` how
+//! many one script can.
 
 use std::sync::Arc;
 
@@ -20,6 +21,7 @@ use crate::ids::{BlockId, HoldId, OrderId, OrganizationId, ShowtimeId};
 use crate::selling::extras;
 use crate::selling::extras::stock::ExtraCounts;
 use crate::selling::holds::choice::{Choice, Chooser};
+use crate::selling::holds::networks::Network;
 use crate::selling::inventory::{Inventory, PlaceSet, PlaceState, Transition};
 use crate::selling::memberships::benefits::Beneficiary;
 use crate::selling::memberships::uses::UseCounts;
@@ -40,6 +42,7 @@ pub(crate) mod change;
 mod choice;
 mod expiry;
 mod extending;
+pub mod networks;
 mod on_sale;
 pub(crate) mod replacing;
 
@@ -98,6 +101,8 @@ pub struct Hold {
     pub package: Added<Box<PackageHold>, 11>,
     pub extras: Added<Shared<[OrderLine]>, 11>,
     pub beneficiary: Added<Box<Beneficiary>, 11>,
+    /// Present if a visitor has placed it without a queue.
+    pub network: Added<Network, 13>,
 }
 
 impl Hold {
@@ -123,6 +128,7 @@ impl Hold {
             package: Added(None),
             extras: Added(None),
             beneficiary: Added(None),
+            network: Added(None),
         }
     }
 
@@ -185,6 +191,7 @@ pub(crate) struct HoldIndex {
     by_type: TypeCounts,
     extras: ExtraCounts,
     uses: UseCounts,
+    by_network: ChunkMap<(ShowtimeId, Network, HoldId), ()>,
 }
 
 /// The fields of a hold that the index depends on.
@@ -201,20 +208,25 @@ pub(crate) enum HoldEntry {
 }
 
 impl Index<Hold> for HoldIndex {
-    type Entry = HoldEntry;
+    type Entry = (HoldEntry, Option<(ShowtimeId, Network, HoldId)>);
 
-    fn entry(id: HoldId, hold: &Arc<Hold>) -> HoldEntry {
+    fn entry(id: HoldId, hold: &Arc<Hold>) -> Self::Entry {
+        let by_network = hold.network.map(|network| (hold.showtime, network, id));
         if hold.state == HoldState::Active {
             let counts_for_quota = hold.counts_for_quota.is_some();
             let places = (counts_for_quota || hold.places.has_member_terms()).then(|| hold.places.clone());
             let (due, extras) = ((hold.expires_at_ms, hold.showtime, id), hold.extras.0.clone());
-            return HoldEntry::Active { due, places, counts_for_quota, extras };
+            return (HoldEntry::Active { due, places, counts_for_quota, extras }, by_network);
         }
         let ended_at_ms = hold.ended_at_ms.unwrap_or(hold.expires_at_ms);
-        HoldEntry::Ended(ended_at_ms.saturating_add(limits::ENDED_HOLD_KEPT_MS), id)
+        let kept_ms = if by_network.is_some() { limits::NETWORK_HOLD_KEPT_MS } else { limits::ENDED_HOLD_KEPT_MS };
+        (HoldEntry::Ended(ended_at_ms.saturating_add(kept_ms), id), by_network)
     }
 
-    fn set(&mut self, hold: &HoldEntry, is_present: bool) {
+    fn set(&mut self, (hold, by_network): &Self::Entry, is_present: bool) {
+        if let Some(key) = by_network {
+            self.by_network.set(*key, (), is_present);
+        }
         match *hold {
             HoldEntry::Active { due, ref places, counts_for_quota, ref extras } => {
                 self.deadlines.set(due, is_present);
@@ -232,7 +244,7 @@ impl Index<Hold> for HoldIndex {
 }
 
 impl State {
-    /// An ended hold is kept for [`limits::ENDED_HOLD_KEPT_MS`]. A hold whose deadline has passed may still be
+    /// An ended hold is kept for at least [`limits::ENDED_HOLD_KEPT_MS`]. A hold whose deadline has passed may still be
     /// `Active`, so check `expires_at_ms`.
     pub fn hold(&self, id: HoldId) -> Option<&Arc<Hold>> {
         self.holds.all.get(&id)
@@ -283,7 +295,7 @@ fn overrides_and_entrance(
     c: &PlaceHold,
 ) -> Result<(Overrides, Option<QueuePosition>), Rejection> {
     Ok(match c.access.as_deref() {
-        None => (Overrides::default(), None),
+        None | Some(Access::Visitor(_)) => (Overrides::default(), None),
         Some(Access::Queue(entrance)) => (Overrides::default(), Some(*entrance)),
         Some(Access::Staff { organization, overrides }) => {
             let showtime = state.showtime(showtime).filter(|showtime| showtime.organization == *organization);
@@ -332,12 +344,14 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
     };
     let Choice { places, from_block, replaces } = chooser.choose_within_quotas(state, &showtime, (c, who), None)?;
     let extras = lines::stored(extras::for_hold(state, &showtime, c, &[], &places, is_seller)?);
+    networks::check(state, &showtime, c.network(), places.count(), cx.now_ms)?;
     if let Some(allowance) = allowance {
         allowance.spend(state, cx, c.id, places.count())?;
     }
 
     let (replaces, beneficiary) = (Added(replaces), who.stored());
-    let hold = Hold { from_block, replaces, extras, beneficiary, ..Hold::new(state, cx, c.id, &showtime, places) };
+    let hold = Hold { network: Added(c.network()), ..Hold::new(state, cx, c.id, &showtime, places) };
+    let hold = Hold { from_block, replaces, extras, beneficiary, ..hold };
     let serial = hold.serial;
     let unblocked = unblocked_places(&hold.places, hold.from_block.as_deref());
     state.move_places(cx, c.showtime, serial, unblocked, Transition { from: PlaceState::Free, to: PlaceState::Held });

@@ -129,7 +129,9 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order, f
         if new.origin != origin {
             continue;
         }
-        if customer.is_some() && new.customer.is_some() && new.customer == former {
+        // A buyer who joins a household becomes a customer only by paying.
+        let has_joined = new.state == MembershipState::Pending && order.buyer.is_by_name.is_some();
+        if customer.is_some() && (new.customer.is_some() || has_joined) && new.customer == former {
             new.customer = customer;
         }
         let is_restored = order.was_restored() && state.follows(rules_version::NAMED_LOSSES);

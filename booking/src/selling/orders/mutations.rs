@@ -21,7 +21,10 @@ use crate::{limits, rules_version};
 pub(crate) fn insert(state: &mut State, cx: &mut Context, mut order: Order) -> Arc<Order> {
     *order.reference_attempt = booking_reference::unused_attempt(state, order.id);
     // An order that a restore had lost may name a customer that was lost with it.
-    if order.customer.is_none_or(|id| state.customer_record(id).is_none()) {
+    let is_unlinked = order.customer.is_none_or(|id| state.customer_record(id).is_none());
+    if is_unlinked && !order.was_paid() && linking::awaits_payment(state, cx, order.organization, &order.buyer) {
+        *order.customer = None;
+    } else if is_unlinked {
         let by_staff = order.payment.is_at_desk() || matches!(order.payment, Payment::Imported(_));
         let by = if by_staff { EnteredBy::Staff } else { EnteredBy::Guest };
         cx.lost_customer = order.customer.filter(|_| state.follows(rules_version::NAMED_LOSSES));
@@ -73,13 +76,21 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, id: OrderId, edit: imp
     let (now_ms, index) = (cx.now_ms, cx.at.index);
     let keeps_time = state.follows(rules_version::CHANGE_FEED);
     let mut former_customer = None;
+    let mut joining = None;
     state.orders.all.update(&mut cx.journal, id, |order| {
         let customer = *order.customer;
+        let is_awaited = customer.is_none() && order.buyer.is_by_name.is_some() && !order.was_paid();
         edit(order, now_ms);
+        joining = (is_awaited && linking::has_paid(order)).then(|| (order.organization, order.buyer.clone()));
         former_customer = (*order.customer != customer).then_some(customer);
         order.version = index;
         *order.updated_at_ms = (keeps_time && last_step_or_scan_ms(order) < now_ms).then_some(now_ms);
     });
+    if let Some((organization, buyer)) = joining {
+        let customer = linking::link(state, cx, organization, &buyer, EnteredBy::Guest);
+        state.orders.all.update(&mut cx.journal, id, |order| *order.customer = customer);
+        former_customer = customer.map(|_| None);
+    }
     if let Some(before) = former_customer {
         credit::follow_order(state, cx, id, before);
     }

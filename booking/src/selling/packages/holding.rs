@@ -233,7 +233,7 @@ fn prepare(
     let overrides = match c.wanted.access.as_deref() {
         Some(Access::Staff { organization, overrides }) if *organization == package.organization => *overrides,
         Some(Access::Staff { .. }) => return Err(Rejection::NotFound(Resource::Package)),
-        Some(Access::Queue(_)) | None => Overrides::default(),
+        Some(Access::Queue(_) | Access::Visitor(_)) | None => Overrides::default(),
     };
     let dates = PackageDates::new(state, package, now_ms);
     let (who, presales) = (c.wanted.beneficiary.as_deref().copied().unwrap_or_default(), &package.details.presales);
@@ -287,6 +287,7 @@ fn prepare(
         let one = price_date(date, &prices, &party, &ids, places_on(&seats, date, &party)?, single_price)?;
         quotas::check(state, date.showtime, &[&one.places], None)?;
         resale::check_prices(state, [(date.showtime.id, &one.places)])?;
+        holds::networks::check(state, date.showtime, c.wanted.network(), one.places.count(), now_ms)?;
         evenings.push(one);
     }
     // The first date counts the use of the code.
@@ -309,6 +310,7 @@ pub(crate) fn hold(state: &mut State, cx: &mut Context, actor: Actor, c: &HoldPa
     if let Some(voucher) = hold.places.voucher() {
         state.count_use(cx, voucher, |voucher| voucher.held += 1);
     }
+    holds::networks::set(state, cx, &hold, c.wanted.network());
     if let Some(who) = c.wanted.beneficiary.as_deref() {
         holds::set_beneficiary(state, cx, hold.id, *who);
     }

@@ -10,6 +10,7 @@
 //! - `limited`: price steps and visit cards, whose prices depend on what has been sold before
 //! - `examples`: single cases with their fair amounts
 
+mod adding;
 mod baskets;
 mod examples;
 mod limited;

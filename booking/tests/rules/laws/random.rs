@@ -84,6 +84,8 @@ fn steps(rules: u32, seed: u64) -> Vec<Step> {
             sales
         } else if seed >= FIRST_WITH_BASKETS && rng.one_in(6) {
             &WITH_BASKETS
+        } else if seed >= FIRST_WITH_BASKETS && rules >= rules_version::ADDED_TICKETS && rng.one_in(20) {
+            &[Action::AddTicket]
         } else {
             &LATER
         };

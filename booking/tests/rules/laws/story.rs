@@ -58,6 +58,7 @@ pub(super) enum Action {
     BuyWithCredit,
     ExchangeWithCredit,
     MoveOntoReturn,
+    AddTicket,
     Money(MoneyAction),
     Basket(BasketAction),
 }
@@ -203,6 +204,7 @@ impl Story {
                 self.sell(action, rng).into_iter().collect()
             }
             Action::RefundMembership => self.refund_membership(rng).unwrap_or_default(),
+            Action::AddTicket => self.add_ticket(rng).into_iter().collect(),
             Action::Subscribe => self.subscribe(rng).into_iter().collect(),
             Action::Cancel | Action::OfferChoice | Action::RefundEverybody | Action::Reprice | Action::Wait => {
                 let date = self.change_date(action, rng).map(showtime);
@@ -265,7 +267,7 @@ impl Story {
         self.check_money(&before, sold_before);
         for old in before {
             let order = self.house.office.latest(old.id);
-            if order.exchanges().len() > old.exchanges().len() {
+            if order.exchanges().iter().skip(old.exchanges().len()).any(|one| !one.tickets.is_empty()) {
                 self.check_exchange(&old, &order);
             } else if order.refunds.len() > old.refunds.len() {
                 self.check_refund(&old, &order);

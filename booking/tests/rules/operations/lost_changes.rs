@@ -18,6 +18,7 @@ use booking::finance::lost_sales::Obstacle;
 use booking::finance::lost_sales::sources::CapturedPayment;
 use booking::identity::accounts::Role;
 use booking::identity::audit::Action;
+use booking::identity::audit::changes::FieldValue;
 use booking::ids::{LinkId, OrderId, UserId};
 use booking::limits::{DAY_MS, LOST_CHANGE_KEPT_MS};
 use booking::operations::backups::lost_changes::{LossCount, LossTopic, LostChange, LostChangeState};
@@ -170,6 +171,56 @@ fn a_lost_customer_is_listed_with_all_that_staff_must_enter_again() {
         old.apply(CreateCustomer { organization: SHOP, details }.into_command()).unwrap();
     });
     assert_eq!(new.values(0), "name institution customer_number salutation customer_title");
+}
+
+fn edit(office: &mut BoxOffice, email: &str, change: impl FnOnce(&mut CustomerDetails)) {
+    let customer = office.fixture.state.customer_by_email(SHOP, email).unwrap().clone();
+    let mut details = customer.details.clone();
+    change(&mut details);
+    let change = CustomerChange::Edit { expected: customer.version, details };
+    office.apply(ChangeCustomer { organization: SHOP, id: customer.id, change }.into_command()).unwrap();
+}
+
+#[test]
+fn a_lost_household_and_a_lost_merge_name_both_people() {
+    let mut old = BoxOffice::new();
+    for name in ["ann", "ben", "cem", "dee"] {
+        create(&mut old, name);
+    }
+    let id = |name| old.fixture.state.customer_by_email(SHOP, &format!("{name}@example.org")).unwrap().id;
+    let [ben, cem, dee] = ["ben", "cem", "dee"].map(id);
+    let new = old.losing(|old| {
+        edit(old, "ann@example.org", |details| {
+            details.phone = "0172 4444444".into();
+            *details.profile.number = Some("17".into());
+            *details.profile.household = Some(ben);
+        });
+        old.apply(ChangeCustomer { organization: SHOP, id: cem, change: CustomerChange::Merge(dee) }.into_command())
+            .unwrap();
+    });
+    let open = LostChangeState::Open;
+    assert_eq!(
+        new.listed(),
+        [
+            (Action::CustomerChanged, "ann, ben".to_owned(), open),
+            (Action::CustomersMerged, "cem, dee".to_owned(), open)
+        ]
+    );
+    assert_eq!(new.values(0), "phone customer_number household");
+    assert_eq!(new.lost_changes()[0].changes[2].after, Some(FieldValue::Text("ben".into())));
+}
+
+#[test]
+fn a_corrected_address_is_corrected_again() {
+    let mut old = BoxOffice::new();
+    create(&mut old, "wrong");
+    let new = old.losing(|old| {
+        edit(old, "wrong@example.org", |details| details.phone = "0172 4444444".into());
+        edit(old, "wrong@example.org", |details| details.emails = [ADA.into()].into());
+    });
+    assert!(new.fixture.state.customer_by_email(SHOP, "wrong@example.org").is_none());
+    assert!(new.fixture.state.customer_by_email(SHOP, ADA).is_some());
+    assert_eq!(new.lost_changes()[1].state, LostChangeState::Repeated);
 }
 
 #[test]

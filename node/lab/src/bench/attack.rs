@@ -18,7 +18,7 @@ use super::queue::create_queued_showtime;
 use super::setup::{self, SEATS_PER_ROW, Target};
 use super::{Random, ratio};
 
-const PARTY_SIZE: u32 = 2;
+pub(super) const PARTY_SIZE: u32 = 2;
 /// Scripts per IP address, in the runs where they have few addresses.
 const SCRIPTS_PER_ADDRESS: u32 = 100;
 
@@ -103,7 +103,7 @@ impl Buyer<'_> {
     }
 }
 
-fn plan(places: u32) -> Value {
+pub(super) fn plan(places: u32) -> Value {
     let floor =
         json!({ "area_id": "floor", "name": "Floor", "capacity": places, "category": "All", "shape": "rectangle" });
     let mut plan = setup::plan();
@@ -167,6 +167,9 @@ pub(super) async fn run(target: &Target, count: u32, has_proofs: bool, output: O
         "people_work_s",
     ];
     let rows: Vec<Vec<String>> = runs.iter().map(|run| head.iter().map(|name| text(run, name)).collect()).collect();
-    output.result(&json!({ "runs": runs }), || table(&head, &rows));
+    let hoarding = super::hoarding::run(target).await?;
+    let figures = ["seats", "most_held_by_script", "people", "people_served"];
+    let hoarded = table(&figures, &[figures.iter().map(|name| text(&hoarding, name)).collect()]);
+    output.result(&json!({ "runs": runs, "hoarding": hoarding }), || format!("{}\n\n{hoarded}", table(&head, &rows)));
     Ok(())
 }

@@ -3,6 +3,7 @@
 
 mod attack;
 mod history;
+mod hoarding;
 mod leader;
 mod live;
 mod live_socket;
@@ -95,7 +96,8 @@ pub struct BenchArgs {
     #[arg(long, value_name = "PEOPLE", value_parser = clap::value_parser!(u32).range(5_000..=1_000_000),
         conflicts_with_all = ["memory", "live", "kill_leader", "overload", "orders", "beside", "tokens", "servers"])]
     queue: Option<u32>,
-    /// Let this many scripts and as many people compete for seats, with and without a queue.
+    /// Let this many scripts and as many people compete for seats, with and without a queue. Then one
+    /// script tries to keep a house off sale.
     #[arg(long, value_name = "BUYERS", value_parser = clap::value_parser!(u32).range(100..=2_000),
         conflicts_with_all = ["memory", "live", "kill_leader", "overload", "orders", "beside", "tokens", "servers", "queue"])]
     attack: Option<u32>,

@@ -8,7 +8,7 @@ use super::{Loss, LossCount, LossTopic, LostChange, LostChangeState, Parent, Ste
 use crate::command::reply::Reply;
 use crate::command::{
     Actor, AddLostChange, AddLostSale, ChangeLostSalesSearch, Command, CustomerChange, LinksOf, Payload as _, Request,
-    SearchChange, SetResale,
+    SearchChange, SetResale, TerminationChange,
 };
 use crate::identity::audit::drafts::Draft;
 use crate::identity::audit::{Action, AuditLog};
@@ -70,6 +70,12 @@ impl Noted {
 /// Adds what only the state after the command knows.
 fn complete(change: &mut LostChange, command: &Command, reply: &Reply, after: &State) {
     let subject = describing::subject(after, &change.object).unwrap_or_default();
+    let is_discarding =
+        matches!(command, Command::ChangeTermination(c) if c.change == TerminationChange::DiscardUnmatched);
+    if let Some(notice) = change.object.parse().ok().and_then(|id| after.termination(id)).filter(|_| !is_discarding) {
+        change.steps = Steps(vec![notice.restoring().into_command()]);
+        change.changes = describing::outcome(notice).into_iter().collect();
+    }
     let is_about_account = change.object.parse::<UserId>().is_ok();
     // An account may have other organizations too, so only operators can have its changes repeated.
     let is_for_operators = is_about_account && !change.steps.0.is_empty();

@@ -1,13 +1,16 @@
 //! Says of a lost command what it did, and for whom.
 
+use std::sync::Arc;
+
 use itertools::Itertools as _;
 
 use super::{Parent, Person};
 use crate::catalogue::plans::Plan;
 use crate::command::reply::Reply;
 use crate::command::{AnswerRight, AreaQuantity, ChangeRenewal, Command, CustomerChange, MoveRights, RenewalChange};
-use crate::customers::{CustomerDetails, CustomerProfile};
-use crate::identity::audit::changes::{Comparison, FieldChange, FieldValue, text};
+use crate::customers::{Customer, CustomerDetails, CustomerProfile};
+use crate::finance::terminations::{Termination, TerminationState};
+use crate::identity::audit::changes::{FieldChange, FieldValue, text};
 use crate::identity::audit::drafts::{Draft, entry};
 use crate::identity::audit::{self, Action as A, AuditLog};
 use crate::ids::{
@@ -123,34 +126,53 @@ fn own_draft(command: &Command, state: &State) -> Option<Draft> {
     })
 }
 
+/// The others in the household that a customer's details name.
+fn housemates<'s>(state: &'s State, own: Option<CustomerId>, details: &CustomerDetails) -> Vec<&'s Arc<Customer>> {
+    let named = details.profile.household.and_then(|id| state.customer(id));
+    let all = named.into_iter().flat_map(|named| state.housemates(named).chain([named]));
+    all.filter(|other| Some(other.id) != own).sorted_by_key(|other| other.id).collect()
+}
+
+/// Every field of a customer. A new one stops this from compiling until it is in the list.
+fn customer_fields(state: &State, own: Option<CustomerId>, details: &CustomerDetails) -> Vec<(&'static str, String)> {
+    let CustomerDetails { name, is_institution, emails, phone, profile } = details;
+    let CustomerProfile { postal_address, access_needs, tags, notes, number, salutation, title, household } =
+        &**profile;
+    let others = household.map(|_| housemates(state, own, details)).unwrap_or_default();
+    vec![
+        ("name", name.to_string()),
+        ("institution", is_institution.to_string()),
+        ("email", emails.join(", ")),
+        ("phone", phone.to_string()),
+        ("address", postal_address.to_string()),
+        ("tags", tags.join(", ")),
+        ("note", notes.to_string()),
+        ("accessibility", access_needs.to_string()),
+        ("customer_number", number.as_deref().unwrap_or_default().to_owned()),
+        ("salutation", salutation.as_deref().unwrap_or_default().to_owned()),
+        ("customer_title", title.as_deref().unwrap_or_default().to_owned()),
+        ("household", others.iter().map(|other| &other.details.name).join(", ")),
+    ]
+}
+
 /// Access needs may be about health, so they are not copied.
-fn customer_values(old: &CustomerDetails, new: &CustomerDetails) -> Vec<FieldChange> {
-    // A new field stops these two lines from compiling, and belongs in the list below.
-    let CustomerDetails { name: _, is_institution: _, emails: _, phone: _, profile } = new;
-    let CustomerProfile {
-        postal_address: _,
-        access_needs: _,
-        tags: _,
-        notes: _,
-        number: _,
-        salutation: _,
-        title: _,
-        household: _,
-    } = &**profile;
-    Comparison::new(old, new)
-        .value("name", |one| text(&one.name))
-        .fact("institution", |one| &one.is_institution)
-        .value("email", |one| text(&one.emails.join(", ")))
-        .value("phone", |one| text(&one.phone))
-        .value("address", |one| text(&one.profile.postal_address))
-        .value("tags", |one| text(&one.profile.tags.join(", ")))
-        .value("note", |one| text(&one.profile.notes))
-        .fact("accessibility", |one| &one.profile.access_needs)
-        .value("customer_number", |one| text(one.profile.number.as_deref()?))
-        .value("salutation", |one| text(one.profile.salutation.as_deref()?))
-        .value("customer_title", |one| text(one.profile.title.as_deref()?))
-        .fact("household", |one| &one.profile.household)
-        .finish()
+fn customer_values(state: &State, id: Option<CustomerId>, new: &CustomerDetails) -> Vec<FieldChange> {
+    let old = id.and_then(|id| state.customer(id)).map(|old| old.details.clone()).unwrap_or_default();
+    let pairs = customer_fields(state, id, &old).into_iter().zip(customer_fields(state, id, new));
+    let changed = pairs.filter(|(before, after)| before != after).map(|((field, before), (_, after))| {
+        let value = |value: &str| text(value).filter(|_| !matches!(field, "accessibility" | "institution"));
+        FieldChange { field: field.into(), of: None, before: value(&before), after: value(&after) }
+    });
+    changed.collect()
+}
+
+pub(super) fn outcome(notice: &Termination) -> Option<FieldChange> {
+    let keyword = match notice.state {
+        TerminationState::Open => "notice_open",
+        TerminationState::CarriedOut(_) => "notice_carried_out",
+        TerminationState::Closed => "notice_closed",
+    };
+    new_value("state", Some(FieldValue::Keyword(keyword.into())))
 }
 
 fn new_value(field: &str, after: Option<FieldValue>) -> Option<FieldChange> {
@@ -188,13 +210,9 @@ fn hold_values(state: &State, id: HoldId) -> Option<[Option<FieldChange>; 2]> {
 #[expect(clippy::wildcard_enum_match_arm, reason = "the audit log has enough about the other commands")]
 fn values(command: &Command, object: &str, state: &State) -> Option<Vec<FieldChange>> {
     let values = match command {
-        Command::CreateCustomer(c) => return Some(customer_values(&CustomerDetails::default(), &c.details)),
-        Command::EditCustomerAndBookings(c) => {
-            return Some(customer_values(&state.customer(c.id)?.details, &c.details));
-        }
-        Command::ChangeCustomer(c) => {
-            let CustomerChange::Edit { details, .. } = &c.change else { return None };
-            return Some(customer_values(&state.customer(c.id)?.details, details));
+        Command::CreateCustomer(c) => return Some(customer_values(state, None, &c.details)),
+        Command::EditCustomerAndBookings(_) | Command::ChangeCustomer(_) => {
+            return edited(command).map(|(id, details)| customer_values(state, Some(id), details));
         }
         Command::BlockPlaces(c) => {
             vec![places(state.plan(c.plan)?, c.seats.iter().copied(), &c.areas), new_value("reason", text(&c.reason))]
@@ -270,8 +288,11 @@ fn named(name: &str, email: &str) -> Option<Buyer> {
 }
 
 fn customer(state: &State, id: Option<CustomerId>) -> Option<Person> {
-    let details = &state.customer(id?)?.details;
-    Some(Person { customer: id, contact: named(&details.name, details.emails.first().map_or("", |email| email)) })
+    Some(Person { customer: id, ..of_record(state.customer(id?)?) })
+}
+
+fn of_record(Customer { id, details, .. }: &Customer) -> Person {
+    Person { customer: Some(*id), contact: named(&details.name, details.emails.first().map_or("", |email| email)) }
 }
 
 fn guest(name: &str, email: &str) -> Option<Person> {
@@ -311,7 +332,8 @@ pub(super) fn subject(state: &State, object: &str) -> Option<Subject> {
         subject(found.organization, None, guest(&found.buyer.name, &found.buyer.email))
     } else if let Ok(id) = object.parse::<TerminationId>() {
         let found = state.termination(id)?;
-        subject(found.organization, None, guest(&found.declaration.sender.name, &found.declaration.sender.email))
+        let sender = &found.declaration.sender;
+        subject(found.organization, found.order.map(Parent::Order), guest(&sender.name, &sender.email))
     } else if let Ok(id) = object.parse::<ShowtimeId>() {
         subject(state.showtime(id)?.organization, None, None)
     } else if let Ok(id) = object.parse::<LinkId>() {
@@ -325,8 +347,23 @@ pub(super) fn subject(state: &State, object: &str) -> Option<Subject> {
 /// The people of a command whose entry has another object. `after` is the state that it has left.
 pub(super) fn other_people(command: &Command, reply: &Reply, after: &State) -> Vec<Person> {
     let objects: Vec<String> = match (command, reply) {
+        (Command::ChangeCustomer(c), _) => match c.change {
+            CustomerChange::Merge(other) | CustomerChange::Unmerge(other) | CustomerChange::NotDuplicate(other) => {
+                return after.customer_record(other).map(|record| of_record(record)).into_iter().collect();
+            }
+            CustomerChange::TakeOrder(_) => vec![c.id.to_string()],
+            CustomerChange::Edit { .. } | CustomerChange::Consent(_) | CustomerChange::ConfirmConsent(_) => Vec::new(),
+        },
+        (Command::UndoMerge(c), _) => vec![c.other.to_string()],
+        (Command::PostLetters(c), _) => {
+            let addressees = c.letters.iter().filter_map(|id| after.addressee(&after.letter(*id)?.kind));
+            addressees.map(|one| one.id.to_string()).collect()
+        }
         (Command::AskAlert(c), _) => return guest("", &c.email).into_iter().collect(),
-        (Command::CreateCustomer(_), Reply::Customer(id)) => vec![id.to_string()],
+        (Command::CreateCustomer(_), Reply::Customer(id)) => {
+            let housemates = after.customer(*id).into_iter().flat_map(|new| after.housemates(new));
+            [*id].into_iter().chain(housemates.map(|one| one.id)).map(|id| id.to_string()).collect()
+        }
         (Command::WaitForPackage(c), _) => vec![c.customer.to_string()],
         (Command::MoveRights(c), _) => c.moves.iter().map(|one| one.right.to_string()).collect(),
         (Command::Reseat(c), _) => c.moves.iter().map(|(ticket, _)| ticket.to_string()).collect(),
@@ -342,10 +379,27 @@ pub(super) fn other_people(command: &Command, reply: &Reply, after: &State) -> V
     objects.iter().filter_map(|object| subject(after, object)?.person).collect()
 }
 
+/// The customer whom a command edits, with their new details.
+fn edited(command: &Command) -> Option<(CustomerId, &CustomerDetails)> {
+    if let Command::EditCustomerAndBookings(c) = command {
+        return Some((c.id, &c.details));
+    }
+    let Command::ChangeCustomer(c) = command else { return None };
+    if let CustomerChange::Edit { details, .. } = &c.change { Some((c.id, details)) } else { None }
+}
+
 /// The people whom the state no longer has for a command once it is applied. Those whom it erases have no names.
 pub(super) fn former_people(command: &Command, before: &State) -> Vec<Person> {
     if let Command::ReleaseHold(c) = command {
         return subject(before, &c.id.to_string()).and_then(|found| found.person).into_iter().collect();
+    }
+    if let Some((id, details)) = edited(command) {
+        let Some(own) = before.customer(id) else { return Vec::new() };
+        // The change names them, and so has to lose its values if one of them is erased.
+        let [was, now] = [&own.details, details].map(|details| housemates(before, Some(id), details));
+        let others = if was == now { Vec::new() } else { [was, now].concat() };
+        let renamed = Customer { details: details.clone(), ..Customer::clone(own) };
+        return [of_record(&renamed)].into_iter().chain(others.into_iter().map(|other| of_record(other))).collect();
     }
     let with_address = |organization, email| before.customers_by_email(organization, email).map(|one| one.id);
     let ids: Vec<CustomerId> = if let Command::EraseCustomer(c) = command {

@@ -6,15 +6,16 @@ use super::{LossTopic, LostChange, is_known};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::reply::Reply;
 use crate::command::{
-    Actor, AskLink, CancelSubscription, ChangeCustomer, Command, CustomerChange, DeclareTermination, EraseCustomer,
-    FollowLink, ImportCustomers, Payload as _, RemovePasskey, RemoveSecondFactor, RepeatLost, Request, SetPassword,
-    SetRole, UpdateOrder,
+    Actor, AskLink, CancelSubscription, ChangeCustomer, Command, CustomerChange, EraseCustomer, FollowLink,
+    ImportCustomers, Payload as _, RemovePasskey, RemoveSecondFactor, RepeatLost, Request, SetPassword, SetRole,
+    UpdateOrder,
 };
+use crate::customers::CustomerDetails;
 use crate::customers::consent::{Channel, ConsentAnswer, ConsentState, Source};
 use crate::finance::lost_sales::search;
 use crate::identity::accounts::{LinkPurpose, User, links};
 use crate::identity::audit::{self, Action};
-use crate::ids::{CustomerId, RightId, time_of};
+use crate::ids::{CustomerId, RightId};
 use crate::selling::packages::renewal::RightState;
 use crate::state::{Context, State};
 
@@ -50,7 +51,18 @@ impl SetRole {
     }
 }
 
+impl State {
+    /// Whether new details take an e-mail address from a customer, which ends the links that went to it.
+    pub(crate) fn loses_address(&self, id: CustomerId, details: &CustomerDetails) -> bool {
+        self.customer(id).is_some_and(|old| old.details.emails.iter().any(|email| !details.has_email(email)))
+    }
+}
+
 impl ChangeCustomer {
+    pub(crate) fn takes_address(&self, state: &State) -> bool {
+        matches!(&self.change, CustomerChange::Edit { details, .. } if state.loses_address(self.id, details))
+    }
+
     /// Customers themselves change nothing but their consent.
     pub(crate) const fn is_by_staff_only(&self) -> bool {
         !matches!(self.change, CustomerChange::Consent(_) | CustomerChange::ConfirmConsent(_))
@@ -104,11 +116,6 @@ pub(super) fn steps(command: &Command, before: &State) -> Vec<Command> {
         Command::ImportCustomers(c) => return c.refusals().map(ImportCustomers::into_command).into_iter().collect(),
         // The search for lost sales finds its refund.
         Command::CancelSubscription(c) => CancelSubscription { refund: None, ..**c }.into_command(),
-        // It waits for staff, who see whether the search for lost sales has found its refund.
-        Command::DeclareTermination(c) => {
-            let received_at_ms = c.received_at_ms.or_else(|| Some(time_of(c.id.0)));
-            DeclareTermination { refund: None, received_at_ms, ..DeclareTermination::clone(c) }.into_command()
-        }
         Command::RemoveSecondFactor(c) => RemoveSecondFactor { user: c.user, proof: None }.into_command(),
         Command::UpdateOrder(c) => UpdateOrder { expected: None, ..UpdateOrder::clone(c) }.into_command(),
         other => other.clone(),
@@ -124,6 +131,15 @@ fn is_settled(state: &State, id: RightId) -> bool {
     })
 }
 
+/// A housemate who was lost too must not keep an address from being corrected.
+fn adapt_edit(state: &State, id: CustomerId, expected: &mut u64, details: &mut CustomerDetails) {
+    let Some(customer) = state.customer(id) else { return };
+    *expected = customer.version;
+    if details.profile.household.is_some_and(|other| state.customer(other).is_none()) {
+        *details.profile.household = customer.household();
+    }
+}
+
 /// The command without what depended on the old cluster's state.
 #[expect(clippy::wildcard_enum_match_arm, reason = "most commands depend on nothing")]
 fn adapted(state: &State, mut command: Command) -> Command {
@@ -132,7 +148,16 @@ fn adapted(state: &State, mut command: Command) -> Command {
         Command::SetPassword(c) => c.password_index = state.user(c.user).map_or(0, |user| user.password_index),
         Command::UpdateUser(c) => c.expected = state.user(c.user).map_or(0, |user| user.version),
         Command::EraseCustomer(c) => c.id = current(c.id),
-        Command::ChangeCustomer(c) => c.id = current(c.id),
+        Command::ChangeCustomer(c) => {
+            c.id = current(c.id);
+            if let CustomerChange::Edit { expected, details } = &mut c.change {
+                adapt_edit(state, c.id, expected, details);
+            }
+        }
+        Command::EditCustomerAndBookings(c) => {
+            c.id = current(c.id);
+            adapt_edit(state, c.id, &mut c.expected, &mut c.details);
+        }
         Command::MoveRights(c) => {
             c.moves.retain(|one| !is_settled(state, one.right));
             for one in &mut c.moves {

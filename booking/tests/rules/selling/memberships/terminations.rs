@@ -5,8 +5,10 @@ use booking::command::{ChangeTermination, DeclareTermination, EraseBuyer, Termin
 use booking::finance::books::invoices::TaxRounding;
 use booking::finance::books::items::TaxSum;
 use booking::finance::terminations::{Contract, Declaration, Effect, Ending, Obstacle, TerminationState};
-use booking::ids::{OrderId, RefundId, TerminationId};
+use booking::ids::{MessageId, OrderId, RefundId, TerminationId};
 use booking::limits::DAY_MS;
+use booking::messages::MessageKind;
+use booking::selling::memberships::MembershipOrigin;
 use booking::selling::memberships::notices::MemberNews;
 use booking::{Added, Payload, Rejection};
 
@@ -29,6 +31,7 @@ impl BoxOffice {
             order: Some(order),
             refund: Some(RefundId(self.next_id())),
             received_at_ms: None,
+            restored: Added(None),
             membership: Added(None),
             expected_refund: Added(None),
         }
@@ -264,4 +267,24 @@ fn a_refund_that_differs_from_the_one_shown_waits_to_be_confirmed() {
     };
     assert_eq!(confirm(PRICE), (Err(Conflict::RefundChanged.into()), 0));
     assert_eq!(confirm(PRICE - 900), (Ok(()), PRICE - 900));
+}
+
+#[test]
+fn a_finished_notice_stays_finished_after_a_restore_and_nobody_is_written_to_again() {
+    let mut old = BoxOffice::with_friends();
+    let [withdrawn, cancelled, closed] = ["ada", "bea", "cem"].map(|name| old.order_paid(name, &[], Some(false)).id);
+    let new = old.losing(|old| {
+        old.withdraw_membership(withdrawn).unwrap();
+        let notice = old.notice(cancelled, Contract::Membership, Some(Ending::Term));
+        old.declare(notice).unwrap();
+        let notice = DeclareTermination { refund: None, ..old.notice(closed, Contract::Membership, None) };
+        old.as_buyer(notice.clone()).unwrap();
+        old.change_notice(notice.id, TerminationChange::Close).unwrap();
+    });
+    let notices = |office: &BoxOffice| office.fixture.state.terminations_of(SHOP).cloned().collect::<Vec<_>>();
+    assert_eq!((notices(&new).len(), notices(&new)), (3, notices(&old)));
+    let mut messages = new.fixture.state.messages_from(MessageId(0));
+    assert!(messages.all(|message| !matches!(message.kind, MessageKind::Termination(_))));
+    let cancelled = new.memberships().into_iter().find(|one| one.origin == MembershipOrigin::Order(cancelled)).unwrap();
+    assert!(cancelled.is_cancelled.is_some(), "the member is not asked to renew");
 }
