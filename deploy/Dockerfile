@@ -1,7 +1,7 @@
 # Usher in a container: one static-enough binary on Debian slim, no shell needed, an unprivileged user.
 # Build from the repository's root: docker build -f deploy/Dockerfile -t usher .
 # The web UI, which the program embeds.
-FROM node:22-trixie-slim AS ui
+FROM node:26-trixie-slim AS ui
 WORKDIR /src/ui
 COPY ui/package.json ui/package-lock.json ui/.npmrc ./
 RUN npm ci --no-audit --no-fund

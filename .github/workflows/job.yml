@@ -34,7 +34,7 @@ jobs:
     # GitHub's maximum. The command's own limit is lower, which leaves time to upload its output.
     timeout-minutes: 360
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # The tests create namespaces, TUN devices and mounts. Killed processes need an init process to reap them, and
       # browsers need more shared memory than Docker gives.
       options: --privileged --init --shm-size=2g
@@ -65,7 +65,7 @@ jobs:
       - run: rustup component add rustfmt clippy llvm-tools
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-version: 2.9.0-0

@@ -40,7 +40,7 @@ pub fn time_from_text(text: &str) -> Option<u64> {
 
 /// Writes the id in one piece, so that `to_string` allocates once.
 fn write_id(prefix: &str, value: u128, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    let mut text = SmallVec::<[u8; 32]>::from_slice(prefix.as_bytes());
+    let mut text = SmallVec::<u8, 32>::from(prefix.as_bytes());
     text.resize(prefix.len() + DIGITS, 0);
     for (i, slot) in text.iter_mut().skip(prefix.len()).enumerate() {
         let digit = (value >> (5 * (DIGITS - 1 - i))) & 31;

@@ -93,7 +93,7 @@ fn build(root: &Path, copy: &Path) -> Result<(), Box<dyn Error>> {
 }
 
 fn npm(folder: &Path, args: &[&str]) -> io::Result<()> {
-    const NEEDS: &str = "the UI needs Node 20.19 or later and access to the npm registry";
+    const NEEDS: &str = "the UI needs Node 26 or later and access to the npm registry";
     // Redirect npm's output, because cargo reads this script's standard output as instructions.
     match Command::new("npm").current_dir(folder).args(args).stdout(io::stderr()).status() {
         Ok(status) if status.success() => Ok(()),

@@ -37,9 +37,9 @@ pub(crate) struct Journal {
     /// The keys of the changed records, in order; a key may repeat.
     pub(crate) touched: Vec<RecordKey>,
     /// The value before each change, for the kinds of records that the change feed reports.
-    pub(crate) replaced: SmallVec<[(RecordKey, Option<Record>); 2]>,
+    pub(crate) replaced: SmallVec<(RecordKey, Option<Record>), 2>,
     /// The places of each active hold before each change.
-    pub(crate) former_places: SmallVec<[(HoldId, Shared<PricedPlaces>); 2]>,
+    pub(crate) former_places: SmallVec<(HoldId, Shared<PricedPlaces>), 2>,
 }
 
 /// A saved copy of a journal's digest, for [`Journal::roll_back`].

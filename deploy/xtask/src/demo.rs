@@ -9,7 +9,7 @@ use crate::lane::{LaneKind, Run};
 use crate::{binaries, step};
 
 /// The oldest version of Node that builds the UI.
-const NODE_MIN: (u32, u32) = (20, 19);
+const NODE_MIN: u32 = 26;
 
 /// Builds `usher` and replaces this process with `usher demo`, so that Ctrl-C reaches only the demo.
 pub(crate) fn run(args: &[String]) -> Result<()> {
@@ -36,10 +36,9 @@ fn missing_tools(version_of: impl Fn(&str) -> Option<String>) -> Vec<String> {
         missing.push("make (on Debian and Ubuntu: apt install build-essential)".to_owned());
     }
     if let Some(node) = version_of("node") {
-        let mut numbers = node.trim_start_matches('v').split('.').map_while(|number| number.parse().ok());
-        if numbers.next().zip(numbers.next()) < Some(NODE_MIN) {
-            let (major, minor) = NODE_MIN;
-            missing.push(format!("Node {major}.{minor} or later, instead of {} (https://nodejs.org)", node.trim()));
+        let major = node.trim_start_matches('v').split('.').next().and_then(|major| major.parse().ok());
+        if major < Some(NODE_MIN) {
+            missing.push(format!("Node {NODE_MIN} or later, instead of {} (https://nodejs.org)", node.trim()));
         } else if version_of("npm").is_none() {
             missing.push("npm, which belongs to Node (on Debian and Ubuntu: apt install npm)".to_owned());
         }
@@ -58,12 +57,9 @@ mod tests {
 
     #[test]
     fn every_missing_tool_is_named() {
-        assert_eq!(missing_with(&["cc", "make", "node", "npm"], "v20.19.0\n"), [""; 0]);
+        assert_eq!(missing_with(&["cc", "make", "node", "npm"], "v26.0.0\n"), [""; 0]);
         assert_eq!(missing_with(&["cc", "make"], ""), [""; 0]);
-        assert_eq!(
-            missing_with(&["cc", "node", "npm"], "v20.9.0\n"),
-            ["make", "Node 20.19 or later, instead of v20.9.0"]
-        );
-        assert_eq!(missing_with(&["cc", "make", "node"], "v24.1.0\n"), ["npm, which belongs to Node"]);
+        assert_eq!(missing_with(&["cc", "node", "npm"], "v24.9.0\n"), ["make", "Node 26 or later, instead of v24.9.0"]);
+        assert_eq!(missing_with(&["cc", "make", "node"], "v27.1.0\n"), ["npm, which belongs to Node"]);
     }
 }

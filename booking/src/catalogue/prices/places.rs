@@ -420,8 +420,8 @@ impl PricedPlaces {
 
     /// The total of each fee and tax in minor units, in the order in which `prices` lists them. Taxes that are included
     /// in the prices are listed too.
-    pub fn breakdown(&self, prices: &Prices) -> SmallVec<[(Charge, i64); 4]> {
-        let mut parts = SmallVec::<[(Charge, i64); 4]>::new();
+    pub fn breakdown(&self, prices: &Prices) -> SmallVec<(Charge, i64), 4> {
+        let mut parts = SmallVec::<(Charge, i64), 4>::new();
         if self.complimentary {
             return parts;
         }

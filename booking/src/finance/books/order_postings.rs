@@ -62,7 +62,7 @@ pub(crate) fn post_changes(state: &mut State, cx: &mut Context, actor: Actor, co
         return;
     }
     let changed = |change: &Change| if let Change::OrderChanged(id) = change { Some(*id) } else { None };
-    let mut orders: SmallVec<[OrderId; 2]> = cx.changes.iter().filter_map(changed).collect();
+    let mut orders: SmallVec<OrderId, 2> = cx.changes.iter().filter_map(changed).collect();
     orders.dedup();
     if orders.len() > 1 {
         let mut seen = BTreeSet::new();

@@ -1,7 +1,7 @@
 //! Building blocks for the `audit` column of the command table. A draft is made before the command is applied, so that
 //! it can still read the name of a record that the command deletes.
 
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 
 use crate::catalogue::ShowtimeState;
 use crate::command::{
@@ -22,7 +22,7 @@ use crate::time::Span;
 
 /// An audit entry that is written if its command succeeds.
 pub(crate) struct Draft {
-    pub(crate) logs: SmallVec<[AuditLog; 2]>,
+    pub(crate) logs: SmallVec<AuditLog, 2>,
     /// Overrides the request's actor.
     pub(crate) actor: Option<Actor>,
     pub(crate) action: Action,
@@ -35,7 +35,7 @@ pub(crate) struct Draft {
 pub(crate) fn entry(log: impl Into<AuditLog>, action: Action, object: impl ToString + Copy) -> Draft {
     let object = object.to_string().into();
     Draft {
-        logs: smallvec![log.into()],
+        logs: [log.into()].into(),
         actor: None,
         action,
         object,
@@ -134,7 +134,7 @@ pub(crate) fn invited(c: &command::Invite) -> Draft {
     if c.as_operator.is_none() {
         return draft;
     }
-    Draft { logs: smallvec![c.organization.into(), AuditLog::Cluster], action: Action::OperatorInvited, ..draft }
+    Draft { logs: [c.organization.into(), AuditLog::Cluster].into(), action: Action::OperatorInvited, ..draft }
 }
 
 pub(crate) fn desk_settings(c: &command::SetDeskSettings) -> Draft {

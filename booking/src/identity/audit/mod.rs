@@ -131,7 +131,7 @@ impl AuditEntry {
 
 /// The text of an entry that is hashed. It is usually short enough for the stack.
 #[derive(Default)]
-struct Lines(SmallVec<[u8; 512]>);
+struct Lines(SmallVec<u8, 512>);
 
 impl fmt::Write for Lines {
     fn write_str(&mut self, text: &str) -> fmt::Result {
@@ -141,7 +141,7 @@ impl fmt::Write for Lines {
 }
 
 /// The entries that a command will get if it succeeds.
-pub(crate) fn drafts(state: &State, command: &Command) -> SmallVec<[Draft; 1]> {
+pub(crate) fn drafts(state: &State, command: &Command) -> SmallVec<Draft, 1> {
     if let Command::ChangeShowtimes(c) = command {
         return drafts::showtimes_changed(state, c).into();
     } else if let Command::DecideShowtimeChange(c) = command {

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 
 use crate::catalogue::{Event, Showtime, ShowtimeState};
 use crate::customers::Customer;
@@ -14,7 +14,7 @@ use crate::selling::orders::{Order, OrderState, OrderStep, Ticket};
 use crate::selling::waitlist::{Entry, EntryState};
 use crate::store::record::Record;
 
-type EventList = SmallVec<[(Kind, Object); 4]>;
+type EventList = SmallVec<(Kind, Object), 4>;
 
 pub(super) fn change_events(
     before: Option<&Record>,
@@ -46,9 +46,9 @@ type BeforeAndAfter<T> = (Option<Arc<T>>, Option<Arc<T>>);
 
 fn diff_event(latest: &Event, both: BeforeAndAfter<Event>) -> EventList {
     match both {
-        (_, None) => smallvec![(Kind::EventDeleted, Object::DeletedEvent(latest.id))],
-        (None, Some(after)) => smallvec![(Kind::EventCreated, Object::Event(after))],
-        (Some(before), Some(after)) if before != after => smallvec![(Kind::EventChanged, Object::Event(after))],
+        (_, None) => [(Kind::EventDeleted, Object::DeletedEvent(latest.id))].into(),
+        (None, Some(after)) => [(Kind::EventCreated, Object::Event(after))].into(),
+        (Some(before), Some(after)) if before != after => [(Kind::EventChanged, Object::Event(after))].into(),
         (Some(_), Some(_)) => EventList::new(),
     }
 }
@@ -63,12 +63,12 @@ fn diff_customer(latest: &Customer, both: BeforeAndAfter<Customer>) -> EventList
             (_, None) => Kind::CustomerChanged,
         },
     };
-    smallvec![(kind, Object::Customer(latest.id))]
+    [(kind, Object::Customer(latest.id))].into()
 }
 
 fn diff_showtime(latest: &Showtime, (before, after): BeforeAndAfter<Showtime>) -> EventList {
     let Some(mut after) = after else {
-        return smallvec![(Kind::ShowtimeDeleted, Object::DeletedShowtime(Box::new((latest.event, latest.id))))];
+        return [(Kind::ShowtimeDeleted, Object::DeletedShowtime(Box::new((latest.event, latest.id))))].into();
     };
     let is_cancelled = |showtime: &Showtime| showtime.details.state == ShowtimeState::Cancelled;
     let kind = match before {
@@ -81,11 +81,11 @@ fn diff_showtime(latest: &Showtime, (before, after): BeforeAndAfter<Showtime>) -
     if after.briefing.is_some() {
         Arc::make_mut(&mut after).briefing.take();
     }
-    smallvec![(kind, Object::Showtime(after))]
+    [(kind, Object::Showtime(after))].into()
 }
 
 fn diff_entry(latest: &Entry, (before, after): BeforeAndAfter<Entry>) -> EventList {
-    let Some(after) = after else { return smallvec![(Kind::EntryDeleted, Object::DeletedEntry(latest.id))] };
+    let Some(after) = after else { return [(Kind::EntryDeleted, Object::DeletedEntry(latest.id))].into() };
     let was = before.as_ref();
     let is_offered = matches!(after.state, EntryState::Offered(_)) && was.is_none_or(|was| was.state != after.state);
     let differs =
@@ -100,7 +100,7 @@ fn diff_entry(latest: &Entry, (before, after): BeforeAndAfter<Entry>) -> EventLi
 
 /// Returns the events of the order itself first, then those of its tickets and their scans, then those of its refunds.
 fn diff_order(latest: &Order, (before, after): BeforeAndAfter<Order>) -> EventList {
-    let Some(after) = after else { return smallvec![(Kind::OrderDeleted, Object::DeletedOrder(latest.id))] };
+    let Some(after) = after else { return [(Kind::OrderDeleted, Object::DeletedOrder(latest.id))].into() };
     let before = before.as_deref();
     // Moving to another version of the plan only renumbers the same seats, and the feed does not expose internal seat
     // numbers.
@@ -112,7 +112,7 @@ fn diff_order(latest: &Order, (before, after): BeforeAndAfter<Order>) -> EventLi
     let mut part_events = diff_tickets(before.map_or(&[], |before| &before.tickets), &after);
     part_events.extend(diff_refunds(before.map_or(&[], |before| &before.refunds), &after));
     let placed = before.is_none().then_some(Kind::OrderPlaced);
-    let mut kinds: SmallVec<[Kind; 2]> = placed.into_iter().chain(transition(before, &after)).collect();
+    let mut kinds: SmallVec<Kind, 2> = placed.into_iter().chain(transition(before, &after)).collect();
     let parts_differ = part_events.iter().any(|(kind, _)| *kind != Kind::ScanRecorded);
     if kinds.is_empty() && (parts_differ || before.is_some_and(|before| differs(before, &after))) {
         kinds.push(Kind::OrderChanged);

@@ -137,7 +137,7 @@ fn criteria_from_preferences(preferences: &Preferences) -> BestAvailable {
 
 /// Whether the seats are all adjacent, and how many rows they span.
 pub fn quality(plan: &Plan, seats: &[u32]) -> (bool, usize) {
-    let mut sorted = SmallVec::<[u32; 8]>::from_slice(seats);
+    let mut sorted = SmallVec::<u32, 8>::from(seats);
     sorted.sort_unstable();
     let in_line = sorted.windows(2).all(|pair| matches!(pair, [a, b] if a + 1 == *b));
     let one_run = sorted

@@ -249,7 +249,7 @@ impl Chooser<'_> {
     /// Validates the requested places and prices them.
     pub(super) fn choose(&self, c: &PlaceHold) -> Result<Choice, Rejection> {
         self.check_quantity(c)?;
-        let mut seats = SmallVec::<[u32; 8]>::from_slice(&c.seats);
+        let mut seats = SmallVec::<u32, 8>::from(&*c.seats);
         check_seats(self.inventory, &seats, |owner| self.block().is_some_and(|block| block.serial == owner))?;
         let areas = self.check_areas(&c.areas)?;
         if let Some(criteria) = &c.best {

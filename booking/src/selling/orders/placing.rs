@@ -83,7 +83,7 @@ pub(crate) fn place_as(
         return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
     }
     let hold_ids = state.with_package_dates(&c.holds);
-    let showtimes: SmallVec<[ShowtimeId; 2]> =
+    let showtimes: SmallVec<ShowtimeId, 2> =
         hold_ids.iter().filter_map(|h| state.hold(*h)).map(|h| h.showtime).collect();
     for showtime in showtimes {
         holds::expire_due(state, cx, showtime);

@@ -15,7 +15,7 @@ pub(crate) struct Takings(ChunkMap<ShowtimeId, i64>);
 impl Takings {
     pub(super) fn update(&mut self, before: Option<&Order>, after: Option<&Order>) {
         let paid = |order: Option<&Order>| {
-            order.into_iter().flat_map(Order::sold).map(|sold| (sold.showtime, sold.paid)).collect::<SmallVec<[_; 2]>>()
+            order.into_iter().flat_map(Order::sold).map(|sold| (sold.showtime, sold.paid)).collect::<SmallVec<_, 2>>()
         };
         let (was, now) = (paid(before), paid(after));
         if was != now {

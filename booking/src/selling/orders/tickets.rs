@@ -100,7 +100,7 @@ pub(crate) const fn command_of(id: u128) -> u128 {
 
 pub(crate) fn issue(cx: &mut Context, parts: &[OrderPart]) -> Shared<[Ticket]> {
     let count = parts.iter().map(|part| part.places.count() as usize).sum();
-    let mut tickets = SmallVec::<[Ticket; 4]>::with_capacity(count);
+    let mut tickets = SmallVec::<Ticket, 4>::with_capacity(count);
     for (part, order_part) in (0_u16..).zip(parts) {
         for Unit { place, line, .. } in order_part.places.units() {
             let id = TicketId(derive_id(cx.now_ms, cx.at, cx.tickets_created));
