@@ -14,6 +14,7 @@ use tempfile::TempDir;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
+use tokio_rustls::rustls::crypto::aws_lc_rs;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
 use tokio_rustls::rustls::{ClientConfig, RootCertStore};
@@ -123,7 +124,9 @@ impl Pebble {
 async fn get_over_tls(address: SocketAddr, name: &str, root: &Path, request: &Call) -> io::Result<TlsResponse> {
     let mut roots = RootCertStore::empty();
     roots.add(CertificateDer::from_pem_file(root).unwrap()).unwrap();
-    let config = ClientConfig::builder().with_root_certificates(roots).with_no_client_auth();
+    let config = ClientConfig::builder_with_provider(Arc::new(aws_lc_rs::default_provider()));
+    let config =
+        config.with_safe_default_protocol_versions().unwrap().with_root_certificates(roots).with_no_client_auth();
     let (connector, server) = (TlsConnector::from(Arc::new(config)), ServerName::try_from(name.to_owned()).unwrap());
     let mut stream = connector.connect(server, TcpStream::connect(address).await?).await?;
     let certificate = stream.get_ref().1.peer_certificates().unwrap()[0].clone().into_owned();

@@ -4,7 +4,7 @@ use booking::catalogue::ShowtimeDetails;
 use booking::catalogue::plans::attribute;
 use booking::finance::money::Money;
 use booking::selling::orders::TicketPlace;
-use jiff::Zoned;
+use jiff::ZonedDateTime;
 use translations::{Tickets, fill};
 
 use crate::money::format_decimal;
@@ -142,7 +142,8 @@ impl Formatter {
     /// Formats the day of a Unix time in ms, such as `Mon 1 Mar 2027`.
     pub fn format_short_date(self, ms: u64, zone: &str) -> String {
         let formats = &self.texts.formats;
-        let format = |at: Zoned| format_date(formats.short_date, formats.short_weekdays, formats.short_months, &at);
+        let format =
+            |at: ZonedDateTime| format_date(formats.short_date, formats.short_weekdays, formats.short_months, &at);
         zoned(ms, zone).map(format).unwrap_or_default()
     }
 
@@ -158,7 +159,7 @@ impl Formatter {
     }
 
     /// Formats a date with its weekday and time of day, such as `Monday, 1 March 2027, 19:05`.
-    pub fn format_zoned(self, at: &Zoned) -> String {
+    pub fn format_zoned(self, at: &ZonedDateTime) -> String {
         let formats = &self.texts.formats;
         format_date(formats.date_time, formats.weekdays, formats.months, at)
     }
@@ -172,16 +173,16 @@ fn first_to_last(details: &ShowtimeDetails, format: impl Fn(u64, &str) -> String
     }
 }
 
-fn zoned(ms: u64, zone: &str) -> Option<Zoned> {
+fn zoned(ms: u64, zone: &str) -> Option<ZonedDateTime> {
     let at = jiff::Timestamp::from_millisecond(i64::try_from(ms).ok()?).ok()?;
-    Some(at.to_zoned(time::real_time_zone(zone).unwrap_or(jiff::tz::TimeZone::UTC)))
+    Some(at.to_zoned_datetime(time::real_time_zone(zone).unwrap_or(jiff::tz::TimeZone::UTC)))
 }
 
-fn clock(at: &Zoned) -> String {
+fn clock(at: &ZonedDateTime) -> String {
     format!("{:02}:{:02}", at.hour(), at.minute())
 }
 
-fn format_date(pattern: &str, weekdays: &[&'static str], months: &[&'static str], at: &Zoned) -> String {
+fn format_date(pattern: &str, weekdays: &[&'static str], months: &[&'static str], at: &ZonedDateTime) -> String {
     let name = |names: &[&'static str], number: i8| {
         usize::try_from(number).ok().and_then(|n| names.get(n)).copied().unwrap_or_default()
     };
@@ -241,7 +242,7 @@ mod tests {
 
     #[test]
     fn dates_are_localized() {
-        let at: Zoned = "2027-03-01T19:05[Europe/Berlin]".parse().unwrap();
+        let at: ZonedDateTime = "2027-03-01T19:05[Europe/Berlin]".parse().unwrap();
         for (language, text) in [
             (None, "Monday, 1 March 2027, 19:05"),
             (Some("xx"), "Monday, 1 March 2027, 19:05"),

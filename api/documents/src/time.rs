@@ -20,7 +20,7 @@ pub fn parse_rfc3339_ms(text: &str) -> Option<u64> {
 /// UTC.
 pub fn format_local(ms: u64, zone: &str) -> String {
     let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
-    timestamp(ms).to_zoned(zone).strftime("%Y-%m-%dT%H:%M:%S%:z").to_string()
+    timestamp(ms).to_zoned_datetime(zone).strftime("%Y-%m-%dT%H:%M:%S%:z").to_string()
 }
 
 /// Formats a local time to the minute, in a form that spreadsheets read in every language: `2026-12-24 19:30`.
@@ -32,7 +32,7 @@ pub fn format_wall_time(ms: u64, zone: &str) -> String {
 
 /// The local date of a time in `zone`.
 pub fn date_of(ms: u64, zone: &TimeZone) -> Date {
-    timestamp(ms).to_zoned(zone.clone()).date()
+    timestamp(ms).to_zoned_datetime(zone.clone()).date()
 }
 
 /// The end of a showtime that runs for several days. An evening that is over by six the next morning does not.
@@ -45,7 +45,7 @@ pub fn runs_until_ms(details: &ShowtimeDetails) -> Option<u64> {
 /// The start of a day in `zone`, in Unix ms.
 pub fn day_start_ms(date: Date, zone: &TimeZone) -> u64 {
     let start = date
-        .to_zoned(zone.clone())
+        .to_zoned_datetime(zone.clone())
         .map_or(if date.year() > 1970 { i64::MAX } else { 0 }, |start| start.timestamp().as_millisecond());
     u64::try_from(start).unwrap_or(0)
 }
@@ -60,17 +60,17 @@ pub fn timestamp(ms: u64) -> Timestamp {
 
 /// The local time of day in `zone`, in minutes since midnight.
 pub fn minute_of_day(ms: u64, zone: &str) -> u16 {
-    let at = timestamp(ms).to_zoned(real_time_zone(zone).unwrap_or(TimeZone::UTC));
+    let at = timestamp(ms).to_zoned_datetime(real_time_zone(zone).unwrap_or(TimeZone::UTC));
     u16::from(at.hour().unsigned_abs()) * 60 + u16::from(at.minute().unsigned_abs())
 }
 
 /// The time in Unix ms at which the local clock has advanced by `minutes`, counted from the start of the current
 /// minute. Across a daylight saving change, more or fewer minutes actually elapse.
 pub fn add_wall_minutes(ms: u64, zone: &str, minutes: u16) -> u64 {
-    let at = timestamp(ms).to_zoned(real_time_zone(zone).unwrap_or(TimeZone::UTC));
+    let at = timestamp(ms).to_zoned_datetime(real_time_zone(zone).unwrap_or(TimeZone::UTC));
     let minute = at.date().at(at.hour(), at.minute(), 0, 0);
     let then = minute.saturating_add(jiff::SignedDuration::from_mins(minutes.into()));
-    let then = then.to_zoned(at.time_zone().clone()).map_or(at.timestamp(), |then| then.timestamp());
+    let then = then.to_zoned_datetime(at.time_zone().clone()).map_or(at.timestamp(), |then| then.timestamp());
     u64::try_from(then.as_millisecond()).unwrap_or(ms)
 }
 
@@ -87,7 +87,7 @@ pub fn real_time_zone(zone: &str) -> Option<TimeZone> {
 /// time occurs twice because the clocks go back, ` UTC` if the zone is invalid, and otherwise empty.
 pub fn ambiguous_time_suffix(ms: u64, zone: &str) -> String {
     let Some(zone) = real_time_zone(zone) else { return " UTC".to_owned() };
-    let at = timestamp(ms).to_zoned(zone);
+    let at = timestamp(ms).to_zoned_datetime(zone);
     if !matches!(at.time_zone().to_ambiguous_timestamp(at.datetime()).offset(), AmbiguousOffset::Fold { .. }) {
         return String::new();
     }

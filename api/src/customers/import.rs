@@ -75,7 +75,7 @@ pub(crate) struct RowJson {
 
 impl RowJson {
     pub(crate) fn refused(problem: &Problem) -> Self {
-        let reason = ["reason", "pointer"].into_iter().find_map(|name| Some(problem.field(name)?.as_str()?.to_owned()));
+        let reason = ["pointer", "reason"].into_iter().find_map(|name| Some(problem.field(name)?.as_str()?.to_owned()));
         Self {
             outcome: OutcomeJson::Refused,
             customer: None,

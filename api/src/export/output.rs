@@ -53,7 +53,7 @@ pub(super) struct Output {
 }
 
 fn modified_at(now_ms: u64) -> Option<DateTime> {
-    let at = documents::time::timestamp(now_ms).to_zoned(jiff::tz::TimeZone::UTC);
+    let at = documents::time::timestamp(now_ms).to_zoned_datetime(jiff::tz::TimeZone::UTC);
     let [month, day, hour, minute] = [at.month(), at.day(), at.hour(), at.minute()].map(i8::unsigned_abs);
     DateTime::from_date_and_time(at.year().unsigned_abs(), month, day, hour, minute, 0).ok()
 }

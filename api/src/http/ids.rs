@@ -19,8 +19,8 @@ impl IdMinter {
             let was_set_back = last >> SEQUENCE_BITS > now_ms + raft::TIME_ERROR_MAX_MS;
             if was_set_back { now_ms << SEQUENCE_BITS } else { (now_ms << SEQUENCE_BITS).max(last + 1) }
         };
-        let last = self.0.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |last| Some(next(last)));
-        let minted = next(last.unwrap_or_else(|last| last));
+        let last = self.0.update(Ordering::Relaxed, Ordering::Relaxed, next);
+        let minted = next(last);
         let sequence = u128::from(minted & ((1 << SEQUENCE_BITS) - 1));
         make_id(minted >> SEQUENCE_BITS, (sequence << 64) | (random_u128() >> 64))
     }

@@ -2,7 +2,6 @@
 //! wait.
 
 use std::collections::BTreeMap;
-use std::convert::Infallible;
 use std::sync::{Mutex, PoisonError};
 
 use booking::command::MarkKeysUsed;
@@ -37,7 +36,7 @@ impl KeyUsage {
 }
 
 /// The background task that records key usage in the cluster.
-pub(crate) async fn record_usage(app: &App) -> Infallible {
+pub(crate) async fn record_usage(app: &App) -> ! {
     loop {
         app.http.key_usage.wake.notified().await;
         let now_ms = app.now_ms();

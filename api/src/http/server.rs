@@ -1,6 +1,5 @@
 //! A listening socket: accepts connections, enforces connection limits and shuts down gracefully.
 
-use std::convert::Infallible;
 use std::net::IpAddr;
 use std::os::fd::AsFd as _;
 use std::sync::Arc;
@@ -166,7 +165,7 @@ async fn serve_http(
             Port::Https if let Some(refusal) = refuse_in_public(&request) => Either::Left(ready(refusal).boxed()),
             Port::Main | Port::Https => Either::Right(traces::handle(app, request, Some(client))),
         };
-        response.map(Ok::<_, Infallible>)
+        response.map(Ok::<_, !>)
     });
     let idle_timeout = if matches!(port, Port::Main) { app.config.header_timeout } else { PUBLIC_IDLE_TIMEOUT };
     let serving = http1::Builder::new()

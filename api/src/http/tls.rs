@@ -161,8 +161,8 @@ impl Certificate {
 }
 
 /// The background task that reloads the certificate when its files change.
-pub(crate) async fn watch_files(app: &App) -> std::convert::Infallible {
-    let Some(certificate) = &app.http.certificate else { return std::future::pending().await };
+pub(crate) async fn watch_files(app: &App) -> ! {
+    let Some(certificate) = &app.http.certificate else { std::future::pending::<!>().await };
     let mut last_modified = certificate.files.modified_at();
     loop {
         tokio::time::sleep(POLL_INTERVAL).await;

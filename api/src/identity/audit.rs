@@ -3,7 +3,6 @@
 //! recorded.
 
 use std::collections::VecDeque;
-use std::convert::Infallible;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -456,7 +455,7 @@ fn enqueue(app: &App, request: Request) {
 }
 
 /// The background task that proposes queued commands.
-pub(crate) async fn propose_deferred(app: &App) -> Infallible {
+pub(crate) async fn propose_deferred(app: &App) -> ! {
     loop {
         app.identity.deferred_commands.wake.notified().await;
         while let Some(request) = {
@@ -470,7 +469,7 @@ pub(crate) async fn propose_deferred(app: &App) -> Infallible {
 }
 
 /// The background task that purges entries past their retention period while this node is the leader.
-pub(crate) async fn purge_expired(app: &App) -> Infallible {
+pub(crate) async fn purge_expired(app: &App) -> ! {
     loop {
         app.cluster.wait_for_leadership(true).await;
         let now_ms = app.cluster.state().erasure_time_ms(app.now_ms());

@@ -1,6 +1,5 @@
 //! Encrypts stored secrets again after the cluster secret has been replaced.
 
-use std::convert::Infallible;
 use std::time::Duration;
 
 use crate::app::{App, idempotent_node_request};
@@ -13,7 +12,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 
 /// The leader's task that reseals all secrets under the newest cluster secret as soon as every node has it, before the
 /// previous one expires.
-pub(crate) async fn run(app: &App) -> Infallible {
+pub(crate) async fn run(app: &App) -> ! {
     loop {
         app.cluster.wait_for_leadership(true).await;
         if app.tokens.is_newest(&app.tokens) && app.tokens.valid_keys().count() > 1 {

@@ -124,10 +124,17 @@ async fn a_guest_with_a_known_address_sees_and_changes_nothing_and_consent_can_n
     let after = get(&node, &format!("customers/{known}")).await;
     assert_eq!(json!([after["name"], after["phone"], after["totals"]["orders"]]), json!(["Margaret", "", 1]));
     assert_eq!(names(&node, "consent=email").await, [""; 0]);
+    let request = || {
+        node.cluster.state().messages_before(None).find(|m| matches!(m.kind, MessageKind::ConfirmConsent(_))).cloned()
+    };
+    assert!(request().is_none(), "a stranger's tick is not Margaret's");
 
-    let request =
-        node.cluster.state().messages_before(None).find(|m| matches!(m.kind, MessageKind::ConfirmConsent(_))).cloned();
-    let text = node.email(&request.unwrap()).unwrap().text;
+    let hold = node.buyer("POST", &fixture.holds_path(), &json!({"places": ["1-2"]})).await.expect(201);
+    sale["holds"] = json!([id(&hold)]);
+    sale["buyer"]["name"] = json!("Margaret");
+    node.with_token(hold["token"].as_str().unwrap(), "POST", "/api/v1/orders", &sale).await.expect(201);
+    assert_eq!(names(&node, "consent=email").await, [""; 0]);
+    let text = node.email(&request().unwrap()).unwrap().text;
     let link = text.split_once("/consent#").unwrap().1.split_whitespace().next().unwrap();
     for (token, status) in [(&link[..link.len() - 2], 404), (link, 204), (link, 204)] {
         node.buyer("POST", "/api/v1/marketing-consent", &json!({"token": token, "granted": true})).await.expect(status);

@@ -1214,8 +1214,7 @@ commands! {
         rule: customers::editing::change(state, cx, c)?,
         since: CUSTOMERS, priority: New, weight: 16,
         audit: customers::editing::audit(c),
-        lost: if c.takes_address(state) { Repeated(T::Customers) }
-            else if c.is_by_staff_only() { Listed(T::Customers) }
+        lost: if c.is_by_staff_only() { c.loss_for_staff(state) }
             else if c.is_refusal() { Repeated(T::Refusals) }
             else { Offered(T::Customers) },
     }

@@ -24,12 +24,12 @@ impl LogSegmentContent {
             raw.put_u32_le(body.len() as u32);
             raw.put_slice(body);
         }
-        lz4_flex::compress_prepend_size(&raw)
+        lz4_flex::block::compress_prepend_size(&raw)
     }
 
     /// The bytes have been authenticated, so their lengths are trusted.
     pub(crate) fn decode(bytes: &[u8]) -> Option<Self> {
-        let mut raw = Bytes::from(lz4_flex::decompress_size_prepended(bytes).ok()?);
+        let mut raw = Bytes::from(lz4_flex::block::decompress_size_prepended(bytes).ok()?);
         let has_digest = raw.try_get_u8().ok()? != 0;
         let digest = Some(raw.try_get_u128_le().ok()?).filter(|_| has_digest);
         let mut entries = Vec::new();

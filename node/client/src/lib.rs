@@ -34,4 +34,4 @@ pub use members::promote_when_ready;
 pub use output::{NegativeResult, Output, print_error, table};
 pub use process::{StopSignals, raise_open_files};
 pub use rest::{RestClient, RestError, items, new_idempotency_key, text};
-pub use stream::{Stream, TrustStoreError, connect_tcp, trusted_roots};
+pub use stream::{Stream, TrustStoreError, connect_tcp, tls_config, trusted_roots};

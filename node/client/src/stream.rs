@@ -14,9 +14,11 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::{TcpStream, ToSocketAddrs};
 use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
+use tokio_rustls::rustls::client::WantsClientCert;
+use tokio_rustls::rustls::crypto::aws_lc_rs;
 use tokio_rustls::rustls::pki_types::pem::{self, PemObject};
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
-use tokio_rustls::rustls::{ClientConfig, RootCertStore};
+use tokio_rustls::rustls::{self, ClientConfig, ConfigBuilder, RootCertStore};
 
 use crate::{Address, HttpError};
 
@@ -52,7 +54,7 @@ impl Stream {
         let untrusted = |e: &dyn fmt::Display| HttpError::Untrusted(format!("cannot trust {address}: {e}"));
         let name = ServerName::try_from(address.host.clone()).map_err(|e| untrusted(&e))?;
         let roots = roots.map_or_else(|| trusted_roots().map(Arc::new), Ok).map_err(|e| untrusted(&e))?;
-        let config = ClientConfig::builder().with_root_certificates(roots);
+        let config = tls_config(roots).map_err(|e| untrusted(&e))?;
         let connector = TlsConnector::from(Arc::new(config.with_no_client_auth()));
         let handshake = connector.connect(name, stream).await;
         // `InvalidData` means that rustls rejected the server, so a retry would fail too.
@@ -60,6 +62,12 @@ impl Stream {
             .map_err(|e| if e.kind() == io::ErrorKind::InvalidData { untrusted(&e) } else { connect_error(&e) })?;
         Ok(Self::Tls(Box::new(stream)))
     }
+}
+
+/// The start of a TLS configuration that trusts these roots.
+pub fn tls_config(roots: Arc<RootCertStore>) -> Result<ConfigBuilder<ClientConfig, WantsClientCert>, rustls::Error> {
+    let config = ClientConfig::builder_with_provider(Arc::new(aws_lc_rs::default_provider()));
+    Ok(config.with_safe_default_protocol_versions()?.with_root_certificates(roots))
 }
 
 /// Connects to whichever of a name's addresses answers first, so that a dead route to one does not block the others.

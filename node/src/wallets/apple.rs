@@ -11,7 +11,6 @@ use effects::CallError;
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
-use tokio_rustls::rustls::ClientConfig;
 use tokio_rustls::rustls::pki_types::ServerName;
 
 use super::http2::{Connection, Response};
@@ -37,7 +36,8 @@ impl Apple {
     }
 
     async fn connect(&self, push: &ApplePush) -> io::Result<Connection<TlsStream<TcpStream>>> {
-        let config = ClientConfig::builder().with_root_certificates(client::trusted_roots().map_err(io::Error::other)?);
+        let roots = client::trusted_roots().map_err(io::Error::other)?;
+        let config = client::tls_config(roots.into()).map_err(io::Error::other)?;
         let mut config =
             config.with_client_auth_cert(push.chain.clone(), push.key.clone_key()).map_err(io::Error::other)?;
         config.alpn_protocols = vec![b"h2".to_vec()];

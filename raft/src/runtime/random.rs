@@ -2,7 +2,6 @@
 //! instead of a node, because openraft does not say which node needs a random number.
 
 use std::cell::RefCell;
-use std::convert::Infallible;
 use std::io;
 
 use rand::rngs::{StdRng, ThreadRng};
@@ -36,14 +35,14 @@ pub(crate) fn fill(bytes: &mut [u8]) -> io::Result<()> {
 pub struct Random(ThreadRng);
 
 impl TryRng for Random {
-    type Error = Infallible;
-    fn try_next_u32(&mut self) -> Result<u32, Infallible> {
+    type Error = !;
+    fn try_next_u32(&mut self) -> Result<u32, !> {
         Ok(with_seeded_rng(StdRng::next_u32).unwrap_or_else(|| self.0.next_u32()))
     }
-    fn try_next_u64(&mut self) -> Result<u64, Infallible> {
+    fn try_next_u64(&mut self) -> Result<u64, !> {
         Ok(with_seeded_rng(StdRng::next_u64).unwrap_or_else(|| self.0.next_u64()))
     }
-    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> {
+    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), !> {
         if with_seeded_rng(|rng| rng.fill_bytes(bytes)).is_none() {
             self.0.fill_bytes(bytes);
         }

@@ -227,7 +227,7 @@ impl Batch<'_> {
     fn header(&self, first: Date, zone: &TimeZone) -> String {
         let DatevSettings { chart, adviser, client, first_month, account_length, accounts: _ } = self.settings;
         let created =
-            time::timestamp(self.created_at_ms).to_zoned(zone.clone()).strftime("%Y%m%d%H%M%S000").to_string();
+            time::timestamp(self.created_at_ms).to_zoned_datetime(zone.clone()).strftime("%Y%m%d%H%M%S000").to_string();
         let [adviser, client] = [adviser, client].map(|number| number.map(|n| n.to_string()).unwrap_or_default());
         let year = first.year() - i16::from(first.month().unsigned_abs() < *first_month);
         let [from, until] = [first, first.last_of_month()].map(|day| day.strftime("%Y%m%d").to_string());

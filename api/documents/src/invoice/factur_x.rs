@@ -21,7 +21,7 @@ const PROPERTIES: [(&str, &str, &str); 4] = [
 ];
 
 fn utc(ms: u64) -> DateTime {
-    let at = time::timestamp(ms).to_zoned(jiff::tz::TimeZone::UTC);
+    let at = time::timestamp(ms).to_zoned_datetime(jiff::tz::TimeZone::UTC);
     let [month, day, hour, minute, second] =
         [at.month(), at.day(), at.hour(), at.minute(), at.second()].map(i8::unsigned_abs);
     DateTime::new(at.year().unsigned_abs()).month(month).day(day).hour(hour).minute(minute).second(second)

@@ -98,5 +98,5 @@ fn title(invoice: &Invoice) -> String {
 /// Formats a time in `zone` by a `strftime` pattern.
 fn format_time(ms: u64, zone: &str, pattern: &str) -> String {
     let zone = crate::time::real_time_zone(zone).unwrap_or(jiff::tz::TimeZone::UTC);
-    crate::time::timestamp(ms).to_zoned(zone).strftime(pattern).to_string()
+    crate::time::timestamp(ms).to_zoned_datetime(zone).strftime(pattern).to_string()
 }

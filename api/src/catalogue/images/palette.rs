@@ -1,7 +1,6 @@
 //! How pages show a picture: the colours used around it, and the focal point that stays in view when it is cropped.
 //! Both are set on upload, and staff can move the focal point. The `pictures` crate extracts the colours.
 
-use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -127,7 +126,7 @@ pub(crate) async fn update(
 
 /// The background task that calculates palettes for pictures uploaded to older versions of Usher, one at a time, while
 /// this node is the leader.
-pub(crate) async fn backfill(app: &App) -> Infallible {
+pub(crate) async fn backfill(app: &App) -> ! {
     loop {
         app.cluster.wait_for_leadership(true).await;
         let images = images_without_palette(&app.cluster.state());

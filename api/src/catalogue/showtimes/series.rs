@@ -237,7 +237,7 @@ pub fn wall_times(body: &SeriesBody) -> Result<(BTreeSet<DateTime>, Vec<String>)
 
 /// Converts a wall-clock time to Unix ms. Also returns `skipped` or `repeated` if a clock change affects it.
 pub fn resolve_wall_time(at: DateTime, zone: &TimeZone) -> Result<(u64, Option<&'static str>), Problem> {
-    let ambiguous = zone.to_ambiguous_zoned(at);
+    let ambiguous = zone.to_ambiguous_zoned_datetime(at);
     let adjustment = match ambiguous.offset() {
         AmbiguousOffset::Unambiguous { .. } => None,
         AmbiguousOffset::Gap { .. } => Some("skipped"),

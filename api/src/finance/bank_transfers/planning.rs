@@ -50,7 +50,7 @@ pub(super) struct LineBuilder {
 
 pub(super) fn day_ms(date: bank::Date) -> Option<u64> {
     let day = Date::new(date.year, date.month.cast_signed(), date.day.cast_signed()).ok()?;
-    u64::try_from(day.to_zoned(TimeZone::UTC).ok()?.timestamp().as_millisecond()).ok()
+    u64::try_from(day.to_zoned_datetime(TimeZone::UTC).ok()?.timestamp().as_millisecond()).ok()
 }
 
 /// The layouts of exports whose transaction numbers are stable have this bit set. Layouts are stored.

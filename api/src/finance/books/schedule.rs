@@ -57,7 +57,7 @@ pub(crate) fn schedule_json(schedule: Option<&ReportSchedule>) -> ScheduleJson {
 pub fn first_due_ms(now_ms: u64, every: ReportFrequency, zone: &TimeZone) -> Option<u64> {
     let days = time::date_of(now_ms, zone).series(1.day()).take(9);
     let days = days.filter(|day| every == ReportFrequency::Day || day.weekday() == Weekday::Monday);
-    let mornings = days.filter_map(|day| day.at(SEND_HOUR, 0, 0, 0).to_zoned(zone.clone()).ok());
+    let mornings = days.filter_map(|day| day.at(SEND_HOUR, 0, 0, 0).to_zoned_datetime(zone.clone()).ok());
     mornings.filter_map(|at| u64::try_from(at.timestamp().as_millisecond()).ok()).find(|at_ms| *at_ms > now_ms)
 }
 

@@ -128,7 +128,7 @@ impl Limit {
         let cost_ns = window_ns / u64::from(requests);
         let now_ns = self.started.elapsed().as_nanos() as u64;
         let next = |full_at_ns: u64| full_at_ns.max(now_ns) + cost_ns;
-        let taken = bucket.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |full_at_ns| {
+        let taken = bucket.try_update(Ordering::Relaxed, Ordering::Relaxed, |full_at_ns| {
             Some(next(full_at_ns)).filter(|next_ns| *next_ns <= now_ns + window_ns)
         });
         let status = |remaining, reset_ns: u64| RateLimitStatus {

@@ -3,7 +3,6 @@
 //! the encrypted form. Every node decrypts the signing keys in memory.
 
 use std::collections::BTreeMap;
-use std::convert::Infallible;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -128,7 +127,7 @@ pub(crate) async fn rotate(app: &App, actor: Actor) -> Result<SigningKeyId, Prob
 
 /// The background task that creates and rotates the signing key, while this node is the leader and at least one OAuth
 /// client is registered.
-pub(crate) async fn rotate_when_due(app: &App) -> Infallible {
+pub(crate) async fn rotate_when_due(app: &App) -> ! {
     loop {
         app.cluster.wait_for_leadership(true).await;
         let pause = if is_due(app) {

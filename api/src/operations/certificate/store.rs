@@ -1,6 +1,5 @@
 //! Reads and writes the replicated record of certificates, and keeps the one that this node serves in step with it.
 
-use std::convert::Infallible;
 use std::time::Duration;
 
 use booking::Command;
@@ -102,8 +101,8 @@ fn newer(app: &App, https: &HttpsConfig, current: Option<&IssuedCertificate>) ->
 }
 
 /// The background task that makes new connections use the newest certificate.
-pub(crate) async fn follow(app: &App) -> Infallible {
-    let Some(https) = &app.config.https else { return std::future::pending().await };
+pub(crate) async fn follow(app: &App) -> ! {
+    let Some(https) = &app.config.https else { std::future::pending::<!>().await };
     let mut current = None;
     loop {
         if let Some(issued) = newer(app, https, current.as_ref()) {

@@ -51,7 +51,8 @@ pub(super) fn served<'a>(state: &'a State, id: ShowtimeId, slots: Option<Slots>)
         .filter(|slot| venue(slot.details.plan) == venue(door.details.plan));
     let mut previous: Option<(u64, Date)> = None;
     let with_day = |slot: &'a Arc<Showtime>| {
-        let (at_ms, local) = (slot.details.starts_at_ms, timestamp(slot.details.starts_at_ms).to_zoned(zone.clone()));
+        let (at_ms, local) =
+            (slot.details.starts_at_ms, timestamp(slot.details.starts_at_ms).to_zoned_datetime(zone.clone()));
         let evening = previous.filter(|(last_ms, _)| at_ms - last_ms <= PAUSE_MAX_MS && local.hour() < MORNING_HOUR);
         let day = evening.map_or_else(|| local.date(), |(_, day)| day);
         previous = Some((at_ms, day));

@@ -318,7 +318,7 @@ pub(crate) fn voucher_code(code: Option<Box<str>>) -> Result<Option<Box<str>>, P
     }
 }
 
-/// The network of a visitor from the internet. A private address is the house's own, or a proxy with everybody behind it.
+/// The network of a visitor from the internet. A private address is the house's own, or a proxy for everybody.
 fn network(app: &App, request: &WriteRequest, seller: OrganizationId) -> Option<Network> {
     let is_visitor = request.client_ip().is_some_and(is_public) && request.caller.organization() != Some(seller);
     let site = request.site().filter(|_| is_visitor && app.cluster.state().follows(rules_version::NETWORK_LIMITS))?;

@@ -1,6 +1,5 @@
 //! Tells the rules how far the clock at each house is ahead of UTC, so that memberships end at midnight there.
 
-use std::convert::Infallible;
 use std::time::Duration;
 
 use booking::command::{Payload as _, SetUtcOffset};
@@ -35,7 +34,7 @@ pub(super) async fn update(app: &App) {
 }
 
 /// The leader's task that follows summer time, and changes of the time zone.
-pub(crate) async fn run(app: &App) -> Infallible {
+pub(crate) async fn run(app: &App) -> ! {
     loop {
         app.cluster.wait_for_leadership(true).await;
         update(app).await;

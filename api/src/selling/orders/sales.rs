@@ -67,7 +67,7 @@ impl SalesQuery {
     fn days(&self, zone: &str) -> Result<Vec<Day>, Problem> {
         let (from, until) = (date_in_query("from", &self.from)?, date_in_query("until", &self.until)?);
         let zone = zone_in_query(zone)?;
-        let start_ms = |date: Date| Some(date.to_zoned(zone.clone()).ok()?.timestamp().as_millisecond());
+        let start_ms = |date: Date| Some(date.to_zoned_datetime(zone.clone()).ok()?.timestamp().as_millisecond());
         let day = |date: Date| {
             let span_ms = start_ms(date)?..start_ms(date.tomorrow().ok()?)?;
             Some(Day { date, span_ms, orders: 0, tickets: 0, takings: BTreeMap::new() })

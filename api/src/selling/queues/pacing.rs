@@ -2,7 +2,6 @@
 //! admission rate, and advances the queues that are due. Those who wait are told how often to ask for their position.
 
 use std::collections::BTreeMap;
-use std::convert::Infallible;
 use std::time::Duration;
 
 use booking::command::MoveQueue;
@@ -128,7 +127,7 @@ async fn last_answer(app: &App) -> Option<Instant> {
     join_all(answers).await.into_iter().max().flatten()
 }
 
-pub(crate) async fn run(app: &App) -> Infallible {
+pub(crate) async fn run(app: &App) -> ! {
     let (mut rates, mut nodes, mut tick) = (Rates::default(), Service::Quick, Instant::now());
     // What disks and network need without load. Until that is known, it is taken to be small.
     let mut quickest = BUSY_NODE * 2;

@@ -51,8 +51,8 @@ impl<const EACH_MS: u64, const MAX: u64> DecayingCounter<EACH_MS, MAX> {
     }
 
     fn add(&self, now_ms: u64) {
-        let next = |at_ms: u64| Some((at_ms.max(now_ms) + EACH_MS).min(now_ms + MAX * EACH_MS));
-        let _ = self.empty_at_ms.fetch_update(Ordering::Relaxed, Ordering::Relaxed, next);
+        let next = |at_ms: u64| (at_ms.max(now_ms) + EACH_MS).min(now_ms + MAX * EACH_MS);
+        self.empty_at_ms.update(Ordering::Relaxed, Ordering::Relaxed, next);
     }
 }
 

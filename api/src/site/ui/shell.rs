@@ -3,7 +3,6 @@
 //! second round trip. The programme and the pages of events also get their content (see `prerender`).
 
 use std::collections::BTreeSet;
-use std::convert::Infallible;
 use std::fmt::Write as _;
 use std::sync::Arc;
 
@@ -257,7 +256,7 @@ pub(super) async fn page(app: &App, request: &Parts, is_known_page: bool) -> Opt
     let key = (is_programme && is_known_page).then(|| {
         [path, &search_parameters(&request.uri).join("&"), Renderer::new(app, headers).language(), &preloads].join(" ")
     });
-    let make = async { Ok::<_, Infallible>(Box::pin(render(app, request, shell, preloads, is_known_page)).await) };
+    let make = async { Ok::<_, !>(Box::pin(render(app, request, shell, preloads, is_known_page)).await) };
     let Ok(page) = catalogue::cached(app, key, headers, make).await;
     let mut response = page.into_response();
     response.headers_mut().append(header::VARY, HeaderValue::from_static("accept-language"));

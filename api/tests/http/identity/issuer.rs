@@ -420,7 +420,7 @@ async fn forged_tokens_are_rejected() {
     // Algorithm confusion: the public key is used as an HMAC secret.
     let mut header = Header::new(Algorithm::HS256);
     (header.typ, header.kid) = (Some("at+jwt".to_owned()), Some(kid.clone()));
-    let confused = jsonwebtoken::encode(&header, &payload, &EncodingKey::from_secret(&modulus)).unwrap();
+    let confused = jsonwebtoken::encode(&header, &payload, &EncodingKey::from_secret(&modulus).unwrap()).unwrap();
     payload["scope"] = json!("read sell keys cluster");
     let changed = format!("{head}.{}.{signature}", encode(&payload));
     let other_kid = encode(&json!({"alg": "RS256", "typ": "at+jwt", "kid": "sgk_00000000000000000000000009"}));

@@ -198,7 +198,7 @@ async fn staff_import_members_with_a_preview_and_change_them() {
 async fn days_are_counted_at_the_house_and_a_merge_shows_the_periods_that_move() {
     let node = &Node::start().await;
     let mut settings = get(node, "accounting-settings").await;
-    let hour = Timestamp::now().to_zoned(TimeZone::UTC).hour();
+    let hour = Timestamp::now().to_zoned_datetime(TimeZone::UTC).hour();
     // The house's date then differs from that in UTC, and does not change during the test.
     settings["time_zone"] = json!(if hour < 10 { "Pacific/Pago_Pago" } else { "Pacific/Kiritimati" });
     call(node, "PUT", "accounting-settings", &settings).await.expect(200);

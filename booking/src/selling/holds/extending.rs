@@ -69,8 +69,8 @@ impl State {
     }
 }
 
-/// A clerk is serving somebody, so the limits for baskets do not apply. A key is no clerk, because a house's own shop may
-/// pass on its visitors' requests with it.
+/// A clerk is serving somebody, so the limits for baskets do not apply. A key is no clerk, because a house's own shop
+/// may pass on its visitors' requests with it.
 fn is_at_desk(state: &State, cx: &Context, hold: &Hold) -> bool {
     matches!(cx.actor, Actor::User(_))
         && state.follows(rules_version::DESK_EXTENSIONS)

@@ -1,7 +1,7 @@
 //! Holds: places kept for a buyer until a deadline. This file places and releases them. `choice` validates and prices
 //! the requested places, `change` replaces those of an active hold, `extending` gives it more time, `expiry` ends those
-//! that are due, `replacing` puts one in the place of an unpaid order, `on_sale` says who may hold any, and `networks` how
-//! many one script can.
+//! that are due, `replacing` puts one in the place of an unpaid order, `on_sale` says who may hold any, and `networks`
+//! how many one script can.
 
 use std::sync::Arc;
 

@@ -261,7 +261,9 @@ impl Story {
                     order.exchanges()[known..].iter().flat_map(|one| one.new_tickets(&order).zip(&one.replaces));
                 let date_of = |ticket| super::date_and_kind(&order, ticket).0;
                 moves
-                    .filter(|(new, old)| date_of(new) != date && date_of(order.ticket(old.unwrap()).unwrap()) == date)
+                    .filter(|(new, old)| {
+                        date_of(new) != date && old.is_some_and(|old| date_of(order.ticket(old).unwrap()) == date)
+                    })
                     .count()
             })
             .sum()

@@ -353,9 +353,8 @@ fn a_lost_erasure_of_an_address_spares_a_household_that_the_backup_still_has() {
     old.apply(CreateCustomer { organization: SHOP, details }.into_command()).unwrap();
     let ben = old.fixture.state.customers_by_email(SHOP, ADA).last().unwrap().clone();
     let new = old.losing(|old| {
-        let details = CustomerDetails { name: "Ben".into(), ..CustomerDetails::default() };
-        let change = CustomerChange::Edit { expected: ben.version, details };
-        old.apply(ChangeCustomer { organization: SHOP, id: ben.id, change }.into_command()).unwrap();
+        let change = CustomerChange::Merge(ben.id);
+        old.apply(ChangeCustomer { organization: SHOP, id: order.customer.unwrap(), change }.into_command()).unwrap();
         old.apply(EraseBuyer { organization: SHOP, email: ADA.into(), after: OrderId(0) }.into_command()).unwrap();
     });
     assert!(new.fixture.state.customer(ben.id).is_some());

@@ -1,7 +1,6 @@
 //! Ships pictures and the archive, and replaces the copy on either side from that on the other.
 
 use std::collections::BTreeSet;
-use std::convert::Infallible;
 
 use booking::{FileSet, State};
 use raft::{Cluster, FileHash};
@@ -64,7 +63,7 @@ pub(super) async fn ship_again(
 
 /// Brings back the segments that no node has, if the backup has them. Every node does so, because a file can be given
 /// up on any of them, and only after it has looked.
-pub(super) async fn recover_lost_segments(shipper: &Shipper) -> Infallible {
+pub(super) async fn recover_lost_segments(shipper: &Shipper) -> ! {
     let Shipper { cluster, intervals, .. } = shipper;
     let (mut tried, mut due_at) = (BTreeSet::new(), Instant::now());
     loop {

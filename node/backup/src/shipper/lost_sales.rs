@@ -1,7 +1,6 @@
 //! After a restore, the leader reads what other clusters add to the repository, and lists their sales as lost. An old
 //! cluster that comes back ships the entries that it had no time for, and whatever it sold before it stopped.
 
-use std::convert::Infallible;
 use std::path::PathBuf;
 
 use booking::command::{ChangeLostSalesSearch, SearchChange};
@@ -15,7 +14,7 @@ use crate::later::{self, Known};
 use crate::replay::Until;
 use crate::{Error, History, names};
 
-pub(super) async fn run(shipper: &Shipper) -> Infallible {
+pub(super) async fn run(shipper: &Shipper) -> ! {
     let Shipper { cluster, intervals, .. } = shipper;
     let mut due_at = Instant::now();
     loop {

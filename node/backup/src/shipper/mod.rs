@@ -22,7 +22,6 @@ mod session;
 mod status;
 mod succession;
 
-use std::convert::Infallible;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -135,7 +134,7 @@ impl Shipper {
         result.await.ok().transpose()
     }
 
-    async fn ship_while_leading(&self) -> Infallible {
+    async fn ship_while_leading(&self) -> ! {
         // Shorter than the interval between segments, so that a new setting takes effect at once.
         let pause = || tokio::time::sleep(self.intervals.ship / 8);
         loop {
@@ -164,7 +163,7 @@ impl Shipper {
         }
     }
 
-    async fn ship(&self, settings: &BackupSettings) -> Infallible {
+    async fn ship(&self, settings: &BackupSettings) -> ! {
         loop {
             if let Some((repository, position)) = self.status.record(Job::Log, Box::pin(self.connect(settings)).await) {
                 let is_on_data_disk = crate::shares_file_system(&settings.target, &self.scratch).await;

@@ -1,7 +1,6 @@
 //! Verifies the backup every week, and records the result in the state. Followers go first, because verifying takes a
 //! processor and a second copy of the state.
 
-use std::convert::Infallible;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -15,7 +14,7 @@ use crate::{Depth, Error, Period, Repository, names, verify};
 /// After a verification that found a problem, the next one comes this many times sooner: after a day.
 const SOONER_AFTER_PROBLEM: u32 = 7;
 
-pub(super) async fn run(shipper: &Shipper) -> Infallible {
+pub(super) async fn run(shipper: &Shipper) -> ! {
     loop {
         tokio::time::sleep(shipper.intervals.check).await;
         let Some((settings, from_ms)) = shipper.settings().zip(due_period_start(shipper)) else { continue };

@@ -1,7 +1,6 @@
 //! Ships to one repository for as long as this node leads.
 
 use std::collections::BTreeSet;
-use std::convert::Infallible;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use booking::command::{BackupChange, ChangeBackup};
@@ -52,7 +51,7 @@ impl Chain {
     }
 }
 
-pub(super) async fn run(shipper: &Shipper, repository: &Repository, position: Position, keep_days: u16) -> Infallible {
+pub(super) async fn run(shipper: &Shipper, repository: &Repository, position: Position, keep_days: u16) -> ! {
     let Position { history, shipped, chain: start, snapshot } = position;
     let chain = Mutex::new(Chain { start, shipped, snapshot, snapshot_bytes: 0, log_bytes_since: 0 });
     let session = Session {
@@ -77,7 +76,7 @@ impl Session<'_> {
         self.chain.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    async fn ship_log(&self, mut shipped: u64) -> Infallible {
+    async fn ship_log(&self, mut shipped: u64) -> ! {
         let Shipper { cluster, intervals, status, .. } = self.shipper;
         let mut shipped_at = Instant::now();
         loop {
@@ -154,7 +153,7 @@ impl Session<'_> {
         state.index() > newest.index && (is_doubted || is_old || is_far || is_set_back)
     }
 
-    async fn ship_snapshots(&self) -> Infallible {
+    async fn ship_snapshots(&self) -> ! {
         let Shipper { intervals, status, .. } = self.shipper;
         let mut check_at = Instant::now();
         loop {
@@ -281,7 +280,7 @@ impl Session<'_> {
         Ok(())
     }
 
-    async fn ship_pictures(&self) -> Infallible {
+    async fn ship_pictures(&self) -> ! {
         let Shipper { cluster, intervals, status, .. } = self.shipper;
         loop {
             {
@@ -296,7 +295,7 @@ impl Session<'_> {
         }
     }
 
-    async fn prune_after_snapshots(&self, keep_days: u16) -> Infallible {
+    async fn prune_after_snapshots(&self, keep_days: u16) -> ! {
         let Shipper { cluster, intervals, status, .. } = self.shipper;
         let mut pruned_for = None;
         loop {

@@ -2,7 +2,6 @@
 //! looks, because any of them can sell, and any can be the first to come back.
 
 use std::collections::BTreeSet;
-use std::convert::Infallible;
 use std::time::Duration;
 
 use booking::Request;
@@ -20,7 +19,7 @@ const FIRST_LOOK_MAX: Duration = Duration::from_secs(3);
 const SEGMENTS_PER_LOOK: u32 = 5;
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-pub(super) async fn run(shipper: &Shipper) -> Infallible {
+pub(super) async fn run(shipper: &Shipper) -> ! {
     let Shipper { cluster, intervals, .. } = shipper;
     // Only a node that has caught up knows where the backup is.
     while cluster.linearizable().await.is_err() {

@@ -2,7 +2,7 @@
 
 use itertools::Itertools as _;
 
-use super::{LossTopic, LostChange, is_known};
+use super::{Loss, LossTopic, LostChange, is_known};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::reply::Reply;
 use crate::command::{
@@ -59,8 +59,13 @@ impl State {
 }
 
 impl ChangeCustomer {
-    pub(crate) fn takes_address(&self, state: &State) -> bool {
-        matches!(&self.change, CustomerChange::Edit { details, .. } if state.loses_address(self.id, details))
+    pub(crate) fn loss_for_staff(&self, state: &State) -> Loss {
+        match &self.change {
+            CustomerChange::Edit { details, .. } if state.loses_address(self.id, details) => {
+                Loss::Repeated(LossTopic::Customers)
+            }
+            _ => Loss::Listed(LossTopic::Customers),
+        }
     }
 
     /// Customers themselves change nothing but their consent.

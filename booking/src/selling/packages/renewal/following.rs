@@ -84,7 +84,7 @@ impl SeatRight {
         let mut seats = self.seats.to_vec();
         let has_moved = |gone: &SeasonSeat| !self.seats.iter().any(|seat| is_same_seat(seat, gone));
         for gone in ended.iter().map(|one| &one.seat).sorted_by_key(|gone| has_moved(gone)) {
-            let likeness = |seat: &&SeasonSeat| {
+            let likeness = |seat: &SeasonSeat| {
                 let is_same_kind = seat.is_wheelchair_space() == gone.is_wheelchair_space();
                 (is_same_seat(seat, gone), is_same_kind, seat.ticket_type.0 == gone.ticket_type.0)
             };

@@ -35,8 +35,10 @@ fn page_preloads_its_chunks_and_the_first_supported_language() {
     );
     let files = Files { preloads: manifest.unwrap(), ..Files::new(&[]) };
     let links = |path, accept_language: &str| {
-        let headers =
-            HeaderMap::from_iter([(header::ACCEPT_LANGUAGE, HeaderValue::from_str(accept_language).unwrap())]);
+        let headers = HeaderMap::from_iter([(
+            header::ACCEPT_LANGUAGE,
+            HeaderValue::from_bytes(accept_language.as_bytes()).unwrap(),
+        )]);
         files.preload_links(path, &headers)
     };
     let link = |kind, file| format!("<link rel=\"{kind}\" crossorigin href=\"/a/{file}\">");
