@@ -2419,7 +2419,7 @@ export interface paths {
         put?: never;
         /**
          * Extend a hold
-         * @description By the showtime's usual hold time, starting now. By default, further extensions are granted while they gain a minute and nobody is waiting for places.
+         * @description By the showtime's usual hold time, starting now. By default, further extensions are granted while they gain a minute and nobody is waiting for places. Staff who are signed in and may sell always get one, until two hours after the hold was placed.
          */
         post: operations["post_holds_hold_extend"];
         delete?: never;
@@ -5159,7 +5159,10 @@ export interface paths {
          * @description Sets the session cookie, which is valid for 30 days. The response does not reveal whether an address has an account. If the account has a second factor, a correct password returns 401 `code-missing`: send the request again with the `code`. A user can have 20 sessions; signing in again ends the oldest.
          */
         post: operations["post_sessions"];
-        /** End all your other sessions */
+        /**
+         * End all your other sessions
+         * @description Also signs out the devices that are known by a sign-in link. Such a device can call this too, but ends no session of an account.
+         */
         delete: operations["delete_sessions"];
         options?: never;
         head?: never;
@@ -5682,7 +5685,7 @@ export interface paths {
         put?: never;
         /**
          * Hold seats
-         * @description All or nothing. Needs no authentication: the `token` in the response gives access to the hold. 404 while the event or the showtime is a draft; 409 `not-on-sale` if tickets are not on sale now. `detail` says which. 429 `queue-required` without an admitted `X-Queue-Ticket` if there is a queue.
+         * @description All or nothing. Needs no authentication: the `token` in the response gives access to the hold. 404 while the event or the showtime is a draft; 409 `not-on-sale` if tickets are not on sale now. `detail` says which. 429 `queue-required` without an admitted `X-Queue-Ticket` if there is a queue. 409 with the reason `network-limit` if too many of the places that are left have been held from the caller's IP address.
          */
         post: operations["post_showtimes_showtime_holds"];
         delete?: never;
@@ -9022,7 +9025,7 @@ export interface components {
          * @description The kind of a health condition. Nodes send it to each other, and skip the kinds that they do not know.
          * @enum {string}
          */
-        ConditionKind: "no_majority" | "node_damaged" | "node_down" | "node_not_ready" | "cluster_replaced" | "sales_closed" | "cluster_time_wrong" | "payments_refused" | "payments_failing" | "mail_paused" | "disk_nearly_full" | "archive_lost" | "backup_unusable" | "backup_behind" | "backup_damaged" | "lost_sales" | "backup_off" | "backup_on_data_disk" | "two_nodes" | "node_drained" | "archive_incomplete" | "disk_low" | "certificate_failing" | "certificate_expires" | "clock_wrong" | "sms_paused" | "single_node";
+        ConditionKind: "no_majority" | "node_damaged" | "node_down" | "node_not_ready" | "cluster_replaced" | "sales_closed" | "cluster_time_wrong" | "payments_refused" | "payments_failing" | "mail_paused" | "disk_nearly_full" | "archive_lost" | "backup_unusable" | "backup_behind" | "backup_damaged" | "tasks_stalled" | "lost_sales" | "backup_off" | "backup_on_data_disk" | "two_nodes" | "node_drained" | "archive_incomplete" | "disk_low" | "certificate_failing" | "certificate_expires" | "clock_wrong" | "sms_paused" | "single_node";
         Confirmation: {
             /** @description For the header `X-Confirmation`. Valid in this session for five minutes. */
             token: string;
@@ -9065,7 +9068,10 @@ export interface components {
             cash_steps: {
                 [key: string]: number;
             };
-            last?: components["schemas"]["Till"] | null;
+            /** @description For each desk and currency, newest first. */
+            drawers: components["schemas"]["Drawer"][];
+            /** @description Whether the caller needs an open till to take or pay out cash. */
+            required: boolean;
             till?: components["schemas"]["Till"] | null;
         };
         Customer: components["schemas"]["CustomerRecord"] & {
@@ -9602,6 +9608,17 @@ export interface components {
         DrainingBody: {
             draining: boolean;
         };
+        /** @description What the last closing at a desk has left. */
+        Drawer: {
+            /** Format: int64 */
+            cash_step: number;
+            closed_at: components["schemas"]["Time"];
+            closed_by: string;
+            currency: string;
+            desk: string;
+            /** Format: int64 */
+            left: number;
+        };
         Duplicate: {
             customer: components["schemas"]["Customer"];
             other: components["schemas"]["Customer"];
@@ -9904,7 +9921,7 @@ export interface components {
             at: components["schemas"]["Time"];
             id: string;
             new_tickets: string[];
-            /** @description The old tickets. */
+            /** @description The old tickets. There are none if tickets were only added. */
             tickets: string[];
         };
         ExchangeAllowance: {
@@ -9946,11 +9963,11 @@ export interface components {
             holds?: string[];
             lower_price?: components["schemas"]["LowerPrice"] | null;
             payment?: components["schemas"]["PaymentBody"] | null;
-            /** @description Why a lower price is paid out in another way than the order was paid. Only the pages must give one. */
+            /** @description Why a lower price is paid out in another way than the order was paid. */
             reason?: string;
             /** @description Tickets that keep their place and only change their type. They need no hold. */
             ticket_types?: components["schemas"]["TicketTypeChange"][];
-            /** @description The old tickets. */
+            /** @description The old tickets. Without any, the box office adds the places of `holds` to the order, with its promo code and its waived fees. */
             tickets?: string[];
             /** @description Staff only: the new tickets cost no more than the old ones. */
             waive_difference?: boolean;
@@ -10843,7 +10860,7 @@ export interface components {
             scheme?: string | null;
         };
         /**
-         * @description Who is meant if the e-mail address is known only under other names. By default (`ask`), a membership or a new subscription is refused with the reason `name-differs`, and with the `customers` if the caller is staff or has proved the address. An `other_person` becomes a new customer in that household. `same_person` is refused with `name-needed` if several people have the address.
+         * @description Who is meant if the e-mail address is known only under other names. `ask` refuses with the reason `name-differs`, and with the `customers` if the caller is staff or has proved the address. It is the default for a membership or a new subscription; other orders are asked about only at the box office. An `other_person` becomes a new customer in that household, in the shop once they have paid. If there is nothing to pay, they must have proved the address (`address-unproved`). `same_person` is refused with `name-needed` if several people have the address.
          * @enum {string}
          */
         IfNameDiffers: "same_person" | "other_person" | "ask";
@@ -14390,6 +14407,7 @@ export interface components {
             /** @description Where to send a confirmation and a reminder. */
             email?: string;
             hold: string;
+            if_name_differs?: components["schemas"]["IfNameDiffers"] | null;
             language?: string | null;
             /**
              * Format: int32
@@ -14905,6 +14923,8 @@ export interface components {
         };
         Session: {
             began_at: components["schemas"]["Time"];
+            /** @description Whether the device has signed in by an e-mailed link, and not to the account. */
+            by_link: boolean;
             /** @description Whether it is the session of this request. */
             current: boolean;
             device: string;
@@ -15919,6 +15939,13 @@ export interface components {
             desk: string;
             /** Format: int64 */
             float: number;
+            /**
+             * Format: int64
+             * @description The cash that is in the drawer before any is added or removed. By default, what the desk's last closing left. Anything else is booked as a cash difference. The rest of `float` comes from the safe.
+             */
+            found?: number | null;
+            /** @description Required if `found` is not what was left. */
+            reason?: string;
         };
         /** @description Amounts are in minor units of the till's currency. */
         TillPosting: {
