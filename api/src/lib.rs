@@ -129,16 +129,16 @@ impl Api {
         let public = Box::pin(operations::certificate::listeners::serve(&self.app, public_stopping));
         tokio::select! {
             served = futures_util::future::try_join(main, public) => served.map(drop),
-            never = operations::certificate::store::follow(&self.app) => match never {},
-            never = identity::openid::keyring::rotate_when_due(&self.app) => match never {},
-            never = Box::pin(operations::resealing::run(&self.app)) => match never {},
-            never = Box::pin(selling::queues::pacing::run(&self.app)) => match never {},
-            never = Box::pin(selling::memberships::house_time::run(&self.app)) => match never {},
-            never = http::tls::watch_files(&self.app) => match never {},
-            never = http::key_usage::record_usage(&self.app) => match never {},
-            never = identity::audit::purge_expired(&self.app) => match never {},
-            never = identity::audit::propose_deferred(&self.app) => match never {},
-            never = Box::pin(catalogue::images::palette::backfill(&self.app)) => match never {},
+            never = operations::certificate::store::follow(&self.app) => never,
+            never = identity::openid::keyring::rotate_when_due(&self.app) => never,
+            never = Box::pin(operations::resealing::run(&self.app)) => never,
+            never = Box::pin(selling::queues::pacing::run(&self.app)) => never,
+            never = Box::pin(selling::memberships::house_time::run(&self.app)) => never,
+            never = http::tls::watch_files(&self.app) => never,
+            never = http::key_usage::record_usage(&self.app) => never,
+            never = identity::audit::purge_expired(&self.app) => never,
+            never = identity::audit::propose_deferred(&self.app) => never,
+            never = Box::pin(catalogue::images::palette::backfill(&self.app)) => never,
         }
     }
 

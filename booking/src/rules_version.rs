@@ -266,3 +266,5 @@ pub const REQUIRED_TILLS: u32 = 13;
 pub const NETWORK_LIMITS: u32 = 13;
 /// An account signs its known devices out too, and an organization signs out only those that no other knows.
 pub const DEVICE_SIGN_OUTS: u32 = 13;
+/// A lost order whose refund was donated is restored with the donation, even if it has no tickets left.
+pub const LOST_DONATIONS: u32 = 13;

@@ -2,8 +2,6 @@
 //! promises in `docs/internals/architecture.md`, and `docs/internals/testing.md` maps promises to tests. Behaviour that
 //! a single process can show is tested in the crates.
 
-#![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "test support may panic")]
-
 mod backups;
 mod consistency;
 mod disks;

@@ -3,8 +3,6 @@
 //!
 //! The test runs in namespaces of its own, so that it can have its own `/etc/hosts` and reaches nothing else.
 
-#![expect(clippy::unwrap_used, reason = "test support may panic")]
-
 use std::io::{BufRead, BufReader, Write};
 use std::net::SocketAddr;
 use std::path::Path;

@@ -2,9 +2,6 @@
 //! all packets of one machine, as a power cut does. Unlike a killed process, such a machine resets no connection, so
 //! only the proxy's timeouts help.
 
-#![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "test support may panic")]
-#![expect(clippy::print_stdout, reason = "the run's summary is printed")]
-
 use std::cell::Cell;
 use std::net::SocketAddr;
 use std::time::Duration;

@@ -296,7 +296,7 @@ impl Buyer {
     /// Adds an order's tickets to those that may be scanned.
     fn remember_tickets(&self, order: &Value) {
         let mut tickets = self.tickets.lock().unwrap();
-        let bought = order["tickets"].as_array().map(Vec::as_slice).unwrap_or_default();
+        let bought = order["tickets"].as_array().map_or_default(Vec::as_slice);
         tickets.extend(bought.iter().map(|ticket| (text(ticket, "id"), text(ticket, "showtime"))));
         let surplus = tickets.len().saturating_sub(SCANNED_TICKETS_MAX);
         tickets.drain(..surplus);
@@ -373,7 +373,7 @@ fn assert_unavailable(call: &Call, response: &HttpResponse) {
 /// Converts a response to the form that the history records.
 fn parse_response(invocation: &Invocation, response: &HttpResponse, body: &Value) -> Observation {
     if response.status / 100 != 2 {
-        let named = body["seats"].as_array().map(Vec::as_slice).unwrap_or_default();
+        let named = body["seats"].as_array().map_or_default(Vec::as_slice);
         let taken = named.iter().map(|seat| text(seat, "id")).collect();
         let free = body["free"].as_u64().map(|free| free as u32);
         return Observation::Refused { status: response.status, code: response.code(), taken, free };

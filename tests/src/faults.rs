@@ -178,7 +178,7 @@ impl WallClock {
     pub fn environment(&self) -> Vec<(&'static str, String)> {
         let folders = ["/usr/lib", "/usr/lib64", "/usr/local/lib"];
         let find = Command::new("find").args(folders).args(["-name", "libfaketimeMT.so.1"]).output();
-        let found = find.map(|o| String::from_utf8_lossy(&o.stdout).into_owned()).unwrap_or_default();
+        let found = find.map_or_default(|o| String::from_utf8_lossy(&o.stdout).into_owned());
         let library = found.lines().next().unwrap_or_default().to_owned();
         assert!(!library.is_empty(), "libfaketime is not installed (Debian package faketime); this test needs it");
         vec![

@@ -22,8 +22,6 @@
 //! - `torture`: many simultaneous faults, for minutes.
 
 #![expect(clippy::return_self_not_must_use, clippy::new_without_default, reason = "no other project uses this crate")]
-#![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "this is test code")]
-#![expect(clippy::print_stdout, clippy::print_stderr, reason = "the run's summary is printed")]
 
 pub mod backups;
 pub mod buyers;

@@ -224,7 +224,7 @@ impl Viewer {
                 }
                 Some(Ok(Message::Binary(bytes))) => return Ok(FeedMessage::Frame(packed::decode_frame(&bytes))),
                 Some(Ok(Message::Close(frame))) => {
-                    let reason = frame.as_ref().map(|f| f.reason.to_string()).unwrap_or_default();
+                    let reason = frame.as_ref().map_or_default(|f| f.reason.to_string());
                     return Err(Closed { code: frame.map(|f| f.code.into()), reason });
                 }
                 Some(Ok(_)) => {}

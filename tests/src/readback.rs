@@ -187,7 +187,7 @@ pub async fn orders(cluster: &Cluster, number: usize, showtime: &str, at_least: 
     let mut cursor: Option<String> = None;
     let mut client = Client::new(cluster.nodes[number - 1].http);
     loop {
-        let from = cursor.as_ref().map(|c| format!("&cursor={c}")).unwrap_or_default();
+        let from = cursor.as_ref().map_or_default(|c| format!("&cursor={c}"));
         let path = format!("/api/v1/orders?showtime={showtime}&limit=100&consistency=local{from}");
         let call = Call::get(&path).bearer(&cluster.key).header("x-min-log-index", at_least);
         let page = send_until_response(&format!("node {number} lists orders"), &mut client, &call).await.expect(200);

@@ -1,8 +1,6 @@
 //! Enforces the layout in docs/internals/architecture.md and the source conventions that clippy and rustfmt cannot
 //! check: which crate may import which, which crate owns which package, and what a file must and must not contain.
 
-#![expect(clippy::unwrap_used, reason = "tests may panic")]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
@@ -163,7 +161,7 @@ fn manifest(krate: &str) -> toml::Table {
 }
 
 fn dependency_names(manifest: &toml::Table, section: &str) -> BTreeSet<String> {
-    manifest.get(section).and_then(toml::Value::as_table).map(|t| t.keys().cloned().collect()).unwrap_or_default()
+    manifest.get(section).and_then(toml::Value::as_table).map_or_default(|t| t.keys().cloned().collect())
 }
 
 /// Fails with all violations at once.

@@ -1,8 +1,6 @@
 //! The `torture` binary: injects faults into a cluster of real processes for minutes, or checks a saved history. The
 //! logic is in the library, where the cluster tests use it for a short run.
 
-#![expect(clippy::print_stderr, reason = "a command-line tool prints to the terminal")]
-
 use std::path::Path;
 use std::process::ExitCode;
 use std::time::Duration;

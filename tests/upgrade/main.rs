@@ -5,9 +5,6 @@
 //! using the mock in `stripe`. `no_request_fails` follows the upgrade manual, behind a proxy and with `visitors`.
 //! `archived_orders` moves the clocks, so it has a cluster without buyers.
 
-#![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "test support may panic")]
-#![expect(clippy::print_stdout, reason = "the run's summary is printed")]
-
 mod archived_orders;
 mod no_request_fails;
 mod records;

@@ -41,7 +41,7 @@ impl Composer {
         let message = Message {
             id: MessageId::default(),
             organization: Some(id.organization),
-            to: order.and_then(|order| state.order(order)).map(|order| order.buyer.email.clone()).unwrap_or_default(),
+            to: order.and_then(|order| state.order(order)).map_or_default(|order| order.buyer.email.clone()),
             kind: MessageKind::TemplateTest(id, order),
             created_at_ms: 0,
             queued_at_ms: 0,

@@ -72,7 +72,7 @@ impl RenderedEmail {
                 ("sums", blocks::totals(content)),
                 ("button", blocks::button(content, branding)),
                 ("visit", blocks::sections(content.visit.iter().chain(&content.refunds), branding)),
-                ("logo", branding.logo.as_ref().map(blocks::logo).unwrap_or_default()),
+                ("logo", branding.logo.as_ref().map_or_default(blocks::logo)),
                 ("poster", blocks::poster(content)),
                 ("footer", blocks::contact(content) + &blocks::legal(content)),
             ];

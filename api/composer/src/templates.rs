@@ -126,7 +126,7 @@ pub(crate) fn values(occasion: Occasion, content: &EmailContent) -> Values {
         let plain = text.chars().filter(|c| !PLACEHOLDERS.iter().any(|(_, placeholder)| placeholder == c));
         plain.map(|c| if c.is_control() { ' ' } else { c }).collect::<String>()
     };
-    let link = content.link.as_ref().map(|(_, link)| link.as_str()).unwrap_or_default();
+    let link = content.link.as_ref().map_or_default(|(_, link)| link.as_str());
     let mut values: Values = variable_names(occasion).map(|name| (name, Value::from(""))).collect();
     values.insert("house", Value::from(one_line(&content.from)));
     values.entry("link").and_modify(|slot| *slot = Value::from(link));

@@ -280,7 +280,7 @@ impl Fonts {
             include_bytes!("../fonts/NotoSansSymbols-Bold-Signs.ttf"),
             include_bytes!("../fonts/NotoMusic-Signs.ttf"),
         ]);
-        let fallbacks = folder.map(read_folder).unwrap_or_default();
+        let fallbacks = folder.map_or_default(read_folder);
         let family = |embedded: Vec<Arc<LoadedFont>>, is_bold: bool| {
             let mut fallbacks = fallbacks.clone();
             fallbacks.sort_by_key(|loaded| loaded.face.is_bold() != is_bold);

@@ -144,7 +144,7 @@ impl Formatter {
         let formats = &self.texts.formats;
         let format =
             |at: ZonedDateTime| format_date(formats.short_date, formats.short_weekdays, formats.short_months, &at);
-        zoned(ms, zone).map(format).unwrap_or_default()
+        zoned(ms, zone).map_or_default(format)
     }
 
     /// Formats the day of a Unix time in ms in full, such as `Monday, 1 March 2027`.

@@ -152,7 +152,7 @@ impl ColourHistogram {
         let mut order: Vec<usize> = (0..self.bins.len()).filter(|at| self.count_at(*at) > 0).collect();
         order.sort_by_key(|at| std::cmp::Reverse(self.count_at(*at)));
         for at in order {
-            let (majority, votes) = self.bins.get(at).map(|bin| bin.majority).unwrap_or_default();
+            let (majority, votes) = self.bins.get(at).map_or_default(|bin| bin.majority);
             let (mut count, mut sums) = (0, [0_u32; 3]);
             for near in neighbours(at) {
                 let Some(bin) = self.bins.get_mut(near).map(std::mem::take) else { continue };

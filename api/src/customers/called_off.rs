@@ -39,7 +39,7 @@ impl CalledOffJson {
     fn new(state: &State, showtime: &Showtime, at_ms: u64, places: u32) -> Self {
         Self {
             showtime: showtime.id,
-            title: state.event(showtime.event).map(|event| event.details.title.to_string()).unwrap_or_default(),
+            title: state.event(showtime.event).map_or_default(|event| event.details.title.to_string()),
             starts_at: Time(showtime.details.starts_at_ms),
             zone: showtime.details.zone.to_string(),
             postponed: false,

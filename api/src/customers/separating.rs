@@ -146,7 +146,7 @@ impl BookingJson {
             id,
             kind,
             booking_reference,
-            title: view.as_ref().map(|view| view.title().to_owned()).unwrap_or_default(),
+            title: view.as_ref().map_or_default(|view| view.title().to_owned()),
             starts_at: view.as_ref().map(|view| Time(view.showtime.details.starts_at_ms)),
             zone: view.as_ref().map(|view| view.showtime.details.zone.to_string()),
             made_at: Time(booking.made_at_ms),

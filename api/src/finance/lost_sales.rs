@@ -223,7 +223,7 @@ pub(crate) fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
     };
     let money = |amount| Money { amount, ..order.total }.into();
     let (sold, obstacle) = (lost.and_then(LostOrder::gift_sold), state.obstacle(sale));
-    let showtimes = lost.map(|lost| showtimes(state, sale, lost)).unwrap_or_default();
+    let showtimes = lost.map_or_default(|lost| showtimes(state, sale, lost));
     let spent = lost.into_iter().flat_map(LostOrder::gifts_spent).map(|tender| {
         let gift = tender.gift.and_then(|id| state.gift(id)).filter(|gift| gift.organization == sale.organization);
         LostGiftJson {
@@ -262,7 +262,7 @@ pub(crate) fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
             difference: money(one.exchange.amounts.difference()),
         }),
         places_text: lost.filter(|_| !is_listed).map(|lost| lost.places.to_string()),
-        lines: lost.map(|lost| lines(state, &lost.order)).unwrap_or_default(),
+        lines: lost.map_or_default(|lost| lines(state, &lost.order)),
         blocked: (!showtimes.is_empty() || exchange.is_some() || (lost.is_some() && has_no_places))
             && state.are_lost_places_blocked(sale),
         showtimes,

@@ -103,7 +103,7 @@ impl Caller {
         if let Some(value) = headers.get(header::AUTHORIZATION) {
             let text = value.to_str().unwrap_or_default();
             let bearer = text.get(..7).filter(|scheme| scheme.eq_ignore_ascii_case("bearer ")).map(|_| text);
-            let token = bearer.and_then(|t| t.get(7..)).map(str::trim).unwrap_or_default();
+            let token = bearer.and_then(|t| t.get(7..)).map_or_default(str::trim);
             if token.starts_with("usk_") {
                 let key = find_key(app, token).await?;
                 caller.staff = Some(Staff {

@@ -87,7 +87,7 @@ pub(crate) fn query<T: DeserializeOwned>(uri: &Uri) -> Result<T, Problem> {
         let mut causes = std::iter::successors(error.source(), |cause| (*cause).source());
         match causes.find_map(|cause| cause.downcast_ref::<serde_path_to_error::Error<serde_urlencoded::de::Error>>()) {
             Some(path_error) => {
-                let name = path_error.path().iter().next().map(ToString::to_string).unwrap_or_default();
+                let name = path_error.path().iter().next().map_or_default(ToString::to_string);
                 let detail = path_error.inner().to_string();
                 // The standard library's parsing errors do not say what was expected.
                 let detail = if detail.starts_with("invalid digit") || detail.starts_with("cannot parse integer") {

@@ -202,7 +202,7 @@ impl WriteRequest {
 /// The client's IP address and the request id, for the audit log.
 pub(crate) fn origin(parts: &Parts) -> Origin {
     let context = RequestContext::from_parts(parts);
-    let request = context.map(|context| context.id.as_str().into()).unwrap_or_default();
+    let request = context.map_or_default(|context| context.id.as_str().into());
     let client = context.and_then(|context| context.client);
     Origin { address: client.map(|client| client.address), request_id: request }
 }

@@ -181,8 +181,8 @@ fn showtime_figures(
     showtime: &Showtime,
     report: &BTreeMap<Currency, Section>,
 ) -> Option<ShowtimeFiguresJson> {
-    let details = Some(&showtime.details).filter(|_| !showtime.is_private())?;
-    let counts = state.inventory(showtime.id).map(|inventory| inventory.total()).unwrap_or_default();
+    let details = (!showtime.is_private()).then_some(&showtime.details)?;
+    let counts = state.inventory(showtime.id).map_or_default(|inventory| inventory.total());
     let figures = report.get(&details.currency).and_then(|section| section.rows.get(&RowKey::Showtime(showtime.id)));
     Some(ShowtimeFiguresJson {
         starts_at: Time(details.starts_at_ms),

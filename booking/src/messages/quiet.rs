@@ -64,6 +64,6 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetQuietHours) -> Res
 impl State {
     /// An organization's quiet hours, or the default if it has set none.
     pub fn quiet_hours(&self, organization: OrganizationId) -> QuietHours {
-        self.messages.quiet_hours.get(&QuietHoursId(organization)).map(|hours| **hours).unwrap_or_default()
+        self.messages.quiet_hours.get(&QuietHoursId(organization)).map_or_default(|hours| **hours)
     }
 }

@@ -74,7 +74,7 @@ impl State {
     /// Without what only the orders can tell.
     fn places_of(&self, showtime: &Arc<Showtime>, now_ms: u64) -> Occupancy {
         let (id, details) = (showtime.id, &showtime.details);
-        let counts = self.inventory(id).map(|inventory| inventory.total()).unwrap_or_default();
+        let counts = self.inventory(id).map_or_default(|inventory| inventory.total());
         let kept = self.all_blocks_of(id).filter(|block| block.right.is_some()).map(|block| block.count()).sum();
         let reserved = self.reserved_places(id);
         Occupancy {

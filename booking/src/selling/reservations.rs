@@ -226,7 +226,7 @@ pub(crate) fn reserve(state: &mut State, cx: &mut Context, actor: Actor, c: &Res
         holds::expire_due(state, cx, showtime);
     }
     let checked = check(state, c, cx.now_ms)?;
-    let moved_for = c.moves.and_then(|id| state.hold(id)).map(|old| old.beneficiary.clone()).unwrap_or_default();
+    let moved_for = c.moves.and_then(|id| state.hold(id)).map_or_default(|old| old.beneficiary.clone());
     for ((hold, part), ends_at_ms) in checked.holds.iter().zip(&checked.parts).zip(&checked.deadlines_ms) {
         if part.places != hold.places {
             holds::change::set_places(state, cx, hold, part.places.clone(), |hold| {

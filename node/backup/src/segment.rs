@@ -31,7 +31,7 @@ impl LogSegmentContent {
     pub(crate) fn decode(bytes: &[u8]) -> Option<Self> {
         let mut raw = Bytes::from(lz4_flex::block::decompress_size_prepended(bytes).ok()?);
         let has_digest = raw.try_get_u8().ok()? != 0;
-        let digest = Some(raw.try_get_u128_le().ok()?).filter(|_| has_digest);
+        let digest = has_digest.then_some(raw.try_get_u128_le().ok()?);
         let mut entries = Vec::new();
         while raw.has_remaining() {
             let mut number = || raw.try_get_u64_le().ok();

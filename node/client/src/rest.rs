@@ -104,7 +104,7 @@ pub fn text(value: &Value, name: &str) -> String {
 
 /// The items of a JSON array field. Empty if the field is missing.
 pub fn items<'a>(value: &'a Value, name: &str) -> &'a [Value] {
-    value.get(name).and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default()
+    value.get(name).and_then(Value::as_array).map_or_default(Vec::as_slice)
 }
 
 /// A REST client for one node.

@@ -340,7 +340,7 @@ mod tests {
         }
         assert_eq!(start_due_jobs(&mut scheduler, &POLICY, later), [9, 10, 5]);
         scheduler.clear();
-        assert!((scheduler.queues.is_empty(), scheduler.calls, scheduler.jobs.len()) == (true, 0, 0));
+        assert_eq!((scheduler.queues.is_empty(), scheduler.calls, scheduler.jobs.len()), (true, 0, 0));
         assert!(scheduler.destinations.values().all(|destination| (destination.jobs, destination.calls) == (0, 0)));
     }
 

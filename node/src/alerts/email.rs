@@ -35,7 +35,7 @@ fn paragraph(alert: &Alert) -> String {
 pub(super) fn compose(site: &str, news: &[Alert]) -> Email {
     let mut news: Vec<&Alert> = news.iter().collect();
     news.sort_by_key(|alert| alert.ended_at_ms.is_some());
-    let first = news.first().map(|alert| headline(alert)).unwrap_or_default();
+    let first = news.first().map_or_default(|alert| headline(alert));
     let others = |has_ended| news.iter().skip(1).filter(|alert| alert.ended_at_ms.is_some() == has_ended).count();
     let more = match (others(false), others(true)) {
         (0, 0) => String::new(),

@@ -42,7 +42,7 @@ pub(super) async fn export(args: &ExportArgs, globals: &Globals) -> anyhow::Resu
     };
     if received.as_ref().is_err_and(|error| !matches!(error, RestError::Problem { .. })) {
         let progress = globals.rest().get(&progress_path).await.unwrap_or_default();
-        let why = progress.get("failure").and_then(Value::as_str).map(|why| format!(" ({why})")).unwrap_or_default();
+        let why = progress.get("failure").and_then(Value::as_str).map_or_default(|why| format!(" ({why})"));
         return received.with_context(|| format!("the export broke off, and nothing was saved{why}"));
     }
     received?;

@@ -224,7 +224,7 @@ async fn compare(rest: &mut RestClient, provider: Ledger, organization: Option<S
             Err(client::RestError::Problem { status: 400 | 404 | 410, .. }) => None,
             Err(error) => return Err(error.into()),
         };
-        let ours = found.filter(|order| order["id"] == *id).as_ref().map(order_amounts).unwrap_or_default();
+        let ours = found.filter(|order| order["id"] == *id).as_ref().map_or_default(order_amounts);
         sums.add(ours);
         if line.amounts != ours {
             differences.push(difference(&id, ours, &line));

@@ -167,7 +167,7 @@ mod tests {
         (mail.oauth_token_url, mail.oauth_client_id) = ("https://login.example/token".into(), "id".into());
         mail.oauth_secret_file = "secret".into();
         change(&mut config);
-        check(&config).err().map(|errors| errors.to_string()).unwrap_or_default()
+        check(&config).err().map_or_default(|errors| errors.to_string())
     }
 
     #[test]

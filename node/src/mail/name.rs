@@ -20,7 +20,7 @@ const LINE_CHARS_MAX: usize = 78;
 /// Builds a header with one address and its display name.
 pub(super) fn header(field: &'static str, mailbox: &Mailbox) -> HeaderValue {
     let address = mailbox.email.to_string();
-    let name = mailbox.name.as_deref().map(phrase).unwrap_or_default();
+    let name = mailbox.name.as_deref().map_or_default(phrase);
     let all = if name.is_empty() { address.clone() } else { format!("{name} <{address}>") };
     // Fold at spaces, also inside quoted strings.
     let (mut folded, mut line) = (String::with_capacity(all.len() + 8), field.len() + 1);

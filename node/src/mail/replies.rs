@@ -120,7 +120,7 @@ pub(super) fn classify(step: Step, error: &Error) -> SendError {
             }
         };
     };
-    classify_reply(step, code, &std::error::Error::source(error).map(ToString::to_string).unwrap_or_default())
+    classify_reply(step, code, &std::error::Error::source(error).map_or_default(ToString::to_string))
 }
 
 fn classify_reply(step: Step, code: u16, text: &str) -> SendError {

@@ -66,7 +66,7 @@ impl HttpProvider {
         accept: impl Fn(u16, &[u8]) -> Option<T>,
     ) -> Result<T, CallError> {
         let headers = with_idempotency_key(&self.headers, idempotency_key)?;
-        let body = body.map(|body| body.to_string().into_bytes()).unwrap_or_default();
+        let body = body.map_or_default(|body| body.to_string().into_bytes());
         if let Some(pacer) = &self.pacer {
             let priority = if method == Method::POST { Priority::of_post(path) } else { Priority::Other };
             pacer.wait(&endpoint(method.as_str(), path), priority).await?;

@@ -263,7 +263,7 @@ fn node(member: &Value, conditions: &[Value]) -> Node {
         role: text(member, "role"),
         state: node_state(member),
         disk_nearly_full: own.any(|condition| text(condition, "kind") == "disk_nearly_full"),
-        version: member.get("says").map(|says| text(says, "version")).unwrap_or_default(),
+        version: member.get("says").map_or_default(|says| text(says, "version")),
         lag: number(member, "/lag"),
         sockets: number(member, "/says/sockets"),
         ..Node::default()

@@ -100,7 +100,7 @@ fn span(span: api::Span) -> Span {
     Span {
         trace_id: span.trace.to_be_bytes().into(),
         id: span.id.to_be_bytes().into(),
-        parent_id: span.parent.map(|id| id.to_be_bytes().into()).unwrap_or_default(),
+        parent_id: span.parent.map_or_default(|id| id.to_be_bytes().into()),
         name: span.name,
         kind: if span.is_request { KIND_SERVER } else { KIND_INTERNAL },
         start_time_unix_nano: span.interval.0,

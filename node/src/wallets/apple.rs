@@ -49,7 +49,7 @@ impl Apple {
 
     pub(super) async fn push(&self, push: ApplePush) -> Result<(), CallError> {
         let failed = |error: io::Error| CallError::Busy(format!("cannot notify through {}: {error}", self.address));
-        let certificate = push.chain.first().map(|der| der.to_vec()).unwrap_or_default();
+        let certificate = push.chain.first().map_or_default(|der| der.to_vec());
         let head = http::Request::post(format!("https://{}/3/device/{}", self.address.host, push.token));
         let head =
             head.header("apns-topic", &*push.topic).body(()).map_err(|error| CallError::Refused(error.to_string()))?;

@@ -56,7 +56,7 @@ pub fn recover(
     let (mut applied_state, mut unconfirmed, mut damaged) = (AppliedState::default(), 0, None);
     match open_disk(disk, LogOptions::new(identity, on_fatal), cache_folder.clone(), true) {
         Ok((log, _writer, _, base)) => {
-            applied_state = base.map(|(applied_state, _)| applied_state).unwrap_or_default();
+            applied_state = base.map_or_default(|(applied_state, _)| applied_state);
             let committed = committed_index(&log, &applied_state)?;
             let last = log.last_id().map_or(0, |last| last.index);
             unconfirmed = last.saturating_sub(committed);

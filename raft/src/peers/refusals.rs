@@ -68,7 +68,7 @@ impl Refusals {
     /// Records the result of connecting to a peer.
     pub(crate) fn record(&self, peer: u64, error: Option<&io::Error>) {
         let refusal = error.filter(|error| error.kind() == io::ErrorKind::PermissionDenied);
-        let text = refusal.map(ToString::to_string).unwrap_or_default();
+        let text = refusal.map_or_default(ToString::to_string);
         if text.ends_with(&Refusal::NotAMember.to_string()) {
             self.is_disowned.store(true, Ordering::Relaxed);
         }

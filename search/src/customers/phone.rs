@@ -31,7 +31,7 @@ impl Digits {
     }
 
     const fn len(self) -> u32 {
-        (u64::BITS - self.0.leading_zeros()).div_ceil(BITS)
+        self.0.bit_width().div_ceil(BITS)
     }
 
     fn last(self, count: u32) -> Self {

@@ -59,7 +59,7 @@ pub(crate) fn replay(disk: &dyn Disk, identity: Identity, cached_bytes_max: u64)
         headers.push_back(read_header(file.as_ref(), number, identity)?);
         segments.push_back(LogSegment { number, file, max_index: None });
     }
-    let meta = headers.front().map(|(header, _)| header.meta.clone()).unwrap_or_default();
+    let meta = headers.front().map_or_default(|(header, _)| header.meta.clone());
     let mut replayer = Replayer {
         index: Index::new(meta.purged, cached_bytes_max),
         missing: missing_below(&meta),
@@ -106,7 +106,7 @@ fn take_stale_segments(numbers: &mut VecDeque<u64>) -> Vec<u64> {
         let (before, after) = (numbers.get(at - 1), numbers.get(*at));
         before.map(|before| before + 1) != after.copied()
     });
-    gap.map(|at| numbers.drain(..at).collect()).unwrap_or_default()
+    gap.map_or_default(|at| numbers.drain(..at).collect())
 }
 
 /// The index of the last entry that the oldest segment's header counts as stored in earlier, freed segments. A later

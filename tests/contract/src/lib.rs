@@ -2,8 +2,6 @@
 //! document, which allows further fields so that clients accept later versions: a field that is not described is an
 //! error.
 
-#![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "test support may panic")]
-
 use std::collections::BTreeMap;
 
 use boon::{Compiler, SchemaIndex, Schemas};

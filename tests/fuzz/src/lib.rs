@@ -16,8 +16,6 @@
 //! - `config`, `follow`, `payments`: sources of `node`, included by path because it is not a library.
 //! - `allocation`: memory bounds.
 
-#![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "a panic is how a fuzz target reports a failure")]
-
 mod allocation;
 mod callers;
 #[path = "../../../node/src/config/mod.rs"]

@@ -2,8 +2,6 @@
 //! requirements. This catches regressions, and new bugs close to known inputs. `cargo xtask fuzz` searches for new
 //! inputs.
 
-#![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "test support may panic")]
-
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Mutex;

@@ -43,7 +43,6 @@ impl Rng {
         self.index(100) < chance
     }
 
-    #[expect(clippy::indexing_slicing, reason = "a test that chooses from nothing should fail")]
     pub fn choose<T: Clone>(&mut self, items: &[T]) -> T {
         items[self.index(items.len())].clone()
     }

@@ -297,7 +297,7 @@ impl Client {
         if self.rng.one_in(2) {
             return Command::CancelOrder(CancelOrder { order, organization: None, refund, reason });
         }
-        let (organization, keeps_fees) = (Some(SHOP).filter(|_| self.rng.one_in(2)), self.rng.one_in(2));
+        let (organization, keeps_fees) = (self.rng.one_in(2).then_some(SHOP), self.rng.one_in(2));
         let tickets = Vec::new();
         Command::RefundOrder(Box::new(RefundOrder {
             id: refund,

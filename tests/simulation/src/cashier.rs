@@ -124,7 +124,7 @@ impl Cashier {
                 desk: "Foyer".into(),
                 float: euros(50_000),
                 cash_step: 5,
-                found: booking::Added(None),
+                found: Added(None),
             };
             return self.submit(Command::OpenTill(open.into())).await.map(drop);
         };

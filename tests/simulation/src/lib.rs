@@ -30,12 +30,7 @@
 //! The simulation does not cover HTTP, TLS, real files or the sled cache. sled has threads of its own, so it is tested
 //! in `raft` and by the cluster tests.
 
-#![expect(
-    clippy::unwrap_used,
-    clippy::indexing_slicing,
-    clippy::wildcard_enum_match_arm,
-    reason = "the simulation may panic, and only some changes matter to it"
-)]
+#![expect(clippy::wildcard_enum_match_arm, reason = "only some changes matter to the simulation")]
 
 mod accounts;
 mod archive;

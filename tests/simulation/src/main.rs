@@ -8,7 +8,6 @@
 //! - `threads`: the number of seeds run in parallel.
 //! - `trace`: a file for the full trace of the last seed.
 //! - `log`: `1` or a filter such as `info,openraft=debug`, to print the nodes' own log to standard error.
-#![expect(clippy::print_stdout, clippy::print_stderr, reason = "it reports")]
 
 use std::collections::BTreeMap;
 use std::process::ExitCode;

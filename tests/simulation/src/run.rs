@@ -162,9 +162,8 @@ pub(crate) async fn form_cluster(options: RunOptions, machines: &Arc<Machines>, 
 }
 
 async fn check_states_periodically(machines: Arc<Machines>) {
-    for turn in 0_usize.. {
+    for i in (0..machines.len()).cycle() {
         tokio::time::sleep(CHECK_INTERVAL).await;
-        let i = turn % machines.len();
         if let Some(running) = machines.running(i) {
             let state = running.node.state();
             machines.oracle.check_state(i, &state, state.index());

@@ -19,7 +19,7 @@ fn should_compare(index: u64) -> bool {
 
 fn seat_maps(state: &State) -> SeatMaps {
     let showtimes = state.events().flat_map(|event| state.showtimes_of(event.id));
-    let seats = |id| state.inventory(id).map(|i| i.seats().map(Cell::state).collect()).unwrap_or_default();
+    let seats = |id| state.inventory(id).map_or_default(|i| i.seats().map(Cell::state).collect());
     showtimes.map(|showtime| (showtime.id, seats(showtime.id))).collect()
 }
 

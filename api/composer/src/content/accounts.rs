@@ -28,7 +28,7 @@ pub(super) fn sign_in(composer: &Composer, state: &State, about: &SignInMessage,
     let page = about.showtime.map_or_else(|| "find".to_owned(), |id| format!("find?show={id}"));
     EmailContent {
         language: texts.language,
-        from: organization.map(|organization| organization.name.to_string()).unwrap_or_default(),
+        from: organization.map_or_default(|organization| organization.name.to_string()),
         subject: texts.account.sign_in.subject.to_owned(),
         before: vec![texts.account.sign_in.text.to_owned()],
         link: Some((texts.account.sign_in.button, url(composer, state, &page, about.link, links))),

@@ -96,7 +96,7 @@ impl OrderContext<'_> {
             let content = self.buyer_content(self.texts.buttons.view_order, concerns);
             EmailContent { calendar: self.calendar(), refunds, ..content }
         } else {
-            let name = first.holder.as_ref().map(|holder| &*holder.name).unwrap_or_default();
+            let name = first.holder.as_ref().map_or_default(|holder| &*holder.name);
             let link = Some((self.texts.buttons.show_ticket, self.ticket_link(first)));
             EmailContent { link, ..self.ticket_content(name, concerns) }
         };

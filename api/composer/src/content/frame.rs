@@ -116,7 +116,7 @@ impl EmailContent {
     ) -> Self {
         if self.banner.news.is_empty() {
             let news = self.subject.strip_suffix(self.banner.title.as_str()).and_then(|rest| rest.strip_suffix(": "));
-            self.banner.news = news.map(str::to_owned).unwrap_or_default();
+            self.banner.news = news.map_or_default(str::to_owned);
         }
         self.banner.poster = self.banner.event.and_then(|event| Poster::new(state, event, is_bulk));
         let organization = organization.filter(|_| !self.from.is_empty()).and_then(|id| state.organization(id));

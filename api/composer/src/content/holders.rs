@@ -14,7 +14,7 @@ pub(super) fn is_held_by(ticket: &Ticket, address: &str) -> bool {
 impl OrderContext<'_> {
     /// The content for a ticket's holder, with the ticket's code and the link to it.
     pub(super) fn holder_content(&self, ticket: &Ticket) -> EmailContent {
-        let name = ticket.holder.as_ref().map(|holder| &*holder.name).unwrap_or_default();
+        let name = ticket.holder.as_ref().map_or_default(|holder| &*holder.name);
         let link = Some((self.texts.buttons.show_ticket, self.ticket_link(ticket)));
         let is_theirs = |other: &Ticket| other.id == ticket.id;
         let mut content = self.ticket_content(name, is_theirs);

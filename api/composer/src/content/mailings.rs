@@ -34,8 +34,7 @@ pub(crate) fn preview(
     to: &str,
 ) -> Option<EmailContent> {
     let context = OrderContext::new(composer, state, order, Links::Hidden)?;
-    let from =
-        state.organization(order.organization).map(|organization| organization.name.to_string()).unwrap_or_default();
+    let from = state.organization(order.organization).map_or_default(|organization| organization.name.to_string());
     let email = EmailContent { language: context.texts.language, from, ..context.announcement(item, announcement, to) };
     Some(email.framed(composer, state, Some(order.organization), true))
 }

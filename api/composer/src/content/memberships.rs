@@ -55,7 +55,7 @@ pub(super) fn content(
         return Some(EmailContent {
             subject: fill(own.link.subject, &[("organization", &organization.name)]),
             before: vec![own.link.text.to_owned()],
-            link: Some((own.link.button, link(&showtime.map(|id| format!("?show={id}")).unwrap_or_default()))),
+            link: Some((own.link.button, link(&showtime.map_or_default(|id| format!("?show={id}"))))),
             ..content
         });
     }
@@ -67,7 +67,7 @@ pub(super) fn content(
     let scheme = state.scheme(membership.scheme).filter(|_| !is_reminder || !state.is_renewed(membership))?;
     let name = organization.brand.in_language(texts.language, &scheme.details.name);
     let until = formatter.format_short_date(membership.ends_at_ms.saturating_sub(1), "UTC");
-    let price = scheme.details.price.map(|price| formatter.format_money(price)).unwrap_or_default();
+    let price = scheme.details.price.map_or_default(|price| formatter.format_money(price));
     let values = [("scheme", name), ("until", &until), ("number", &membership.number), ("price", &price)];
     let (subject, text, button, query) = if is_reminder {
         (own.reminder.subject, own.reminder.text, own.reminder.button, format!("?renew={}", scheme.id))

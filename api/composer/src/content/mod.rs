@@ -272,10 +272,8 @@ impl EmailContent {
     ) -> Option<Self> {
         let context = OrderContext::new(composer, state, state.order(message.kind.order()?)?, links)?;
         let email = write(&context)?;
-        let from = state
-            .organization(context.order.organization)
-            .map(|organization| organization.name.to_string())
-            .unwrap_or_default();
+        let from =
+            state.organization(context.order.organization).map_or_default(|organization| organization.name.to_string());
         // The orders of one e-mail address may belong to several organizations, so their list names its own sender.
         let from = if let MessageKind::OrderLinks(_) = message.kind { email.from.clone() } else { from };
         Some(Self { language: context.texts.language, from, ..email })
@@ -315,7 +313,7 @@ impl<'a> OrderContext<'a> {
     }
 
     fn title(&self, view: &ShowtimeView) -> String {
-        self.state.event(view.showtime.event).map(|event| event.details.title.to_string()).unwrap_or_default()
+        self.state.event(view.showtime.event).map_or_default(|event| event.details.title.to_string())
     }
 
     fn format_time(&self, view: &ShowtimeView, ms: u64) -> String {
@@ -365,10 +363,7 @@ impl<'a> OrderContext<'a> {
     }
 
     fn venue(&self, view: &ShowtimeView) -> String {
-        self.state
-            .venue(view.plan.venue)
-            .map(|venue| documents::venue::name_and_address(&venue.details))
-            .unwrap_or_default()
+        self.state.venue(view.plan.venue).map_or_default(|venue| documents::venue::name_and_address(&venue.details))
     }
 
     /// A showtime's card: the event's title, the date, the venue and the places of `tickets`.
@@ -414,7 +409,7 @@ impl<'a> OrderContext<'a> {
         let tickets_of_part = |part: u16| tickets.iter().copied().filter(move |ticket| ticket.part == part);
         let selected_parts = self.selected_parts(&is_selected);
         let first = selected_parts.first().map(|(_, view)| *view);
-        let (day, time) = first.map(|view| day_and_time(self.formatter, &view.showtime.details)).unwrap_or_default();
+        let (day, time) = first.map_or_default(|view| day_and_time(self.formatter, &view.showtime.details));
         let places = selected_parts.iter().flat_map(|(part, view)| self.place_labels(view, tickets_of_part(*part)));
         let banner = Self::banner(selected_parts.iter().map(|(_, view)| *view));
         let mut content = EmailContent {
@@ -423,7 +418,7 @@ impl<'a> OrderContext<'a> {
                 ("event", banner.title.as_str().into()),
                 ("day", day.into()),
                 ("time", time.into()),
-                ("venue", first.map(|view| self.venue(view)).unwrap_or_default().into()),
+                ("venue", first.map_or_default(|view| self.venue(view)).into()),
                 ("seats", places.collect::<Vec<_>>().join("; ").into()),
                 ("tickets", tickets.len().into()),
             ],

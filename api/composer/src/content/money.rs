@@ -310,7 +310,7 @@ impl OrderContext<'_> {
             (false, None) => self.texts.invoice.issued,
             (false, Some(_)) => self.texts.invoice.credit_note,
         };
-        let day = invoice.due_at_ms().map(|at_ms| self.format_day(at_ms)).unwrap_or_default();
+        let day = invoice.due_at_ms().map_or_default(|at_ms| self.format_day(at_ms));
         let content = self.base_content(
             texts,
             &[("number", &invoice.number()), ("amount", &self.format_money(to_pay)), ("day", &day)],

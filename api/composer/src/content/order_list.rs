@@ -49,7 +49,7 @@ impl OrderContext<'_> {
         let sender = self.state.organization(own).filter(|_| organizations == [own].into());
         let private = has_tickets.then_some(self.texts.keep_links_private);
         (!cards.is_empty()).then(|| EmailContent {
-            from: sender.map(|organization| organization.name.to_string()).unwrap_or_default(),
+            from: sender.map_or_default(|organization| organization.name.to_string()),
             subject: subject.to_owned(),
             banner: Banner { title: subject.to_owned(), ..Banner::default() },
             before: [self.greeting(), vec![text.to_owned()]].concat(),

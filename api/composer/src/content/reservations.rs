@@ -22,7 +22,7 @@ pub(super) fn content(state: &State, message: &ReservationMessage) -> Option<Ema
     let view = ShowtimeView::current(state, message.showtime)?;
     let (texts, formatter) = texts_and_formatter(message.language.as_deref());
     let details = &view.showtime.details;
-    let until = hold.map(|hold| formatter.format_time_in_zone(hold.expires_at_ms, &details.zone)).unwrap_or_default();
+    let until = hold.map_or_default(|hold| formatter.format_time_in_zone(hold.expires_at_ms, &details.zone));
     let is_postponed = details.state == ShowtimeState::Postponed;
     let EmailText { subject, text } = match message.kind {
         ReservationMessageKind::Confirmed => texts.reservation.confirmed,

@@ -20,20 +20,19 @@ pub(super) fn content(
     let (texts, formatter) = texts_and_formatter(language);
     let details = &view.showtime.details;
     let sale = state.sale_status(&view.showtime, now_ms)?;
-    let title = state.event(view.showtime.event).map(|event| event.details.title.to_string()).unwrap_or_default();
+    let title = state.event(view.showtime.event).map_or_default(|event| event.details.title.to_string());
     let opens = match sale {
         SaleStatus::Opens(from_ms) => formatter.format_time_in_zone(from_ms, &details.zone),
         SaleStatus::Open => String::new(),
     };
     let moment = formatter.format_showtime(details);
     let (day, time) = super::day_and_time(formatter, details);
-    let venue = state.venue(view.plan.venue).map(|venue| venue.details.name.to_string()).unwrap_or_default();
+    let venue = state.venue(view.plan.venue).map_or_default(|venue| venue.details.name.to_string());
     Some(EmailContent {
         language: texts.language,
         from: state
             .organization(view.showtime.organization)
-            .map(|organization| organization.name.to_string())
-            .unwrap_or_default(),
+            .map_or_default(|organization| organization.name.to_string()),
         variables: vec![
             ("event", title.as_str().into()),
             ("day", day.into()),

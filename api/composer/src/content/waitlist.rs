@@ -29,7 +29,7 @@ pub(super) fn content(
     let title = view.title().to_owned();
     let details = &view.showtime.details;
     let hold = if let EntryState::Offered(hold) = entry.state { state.hold(hold) } else { None };
-    let until = hold.map(|hold| formatter.format_time_in_zone(hold.expires_at_ms, &details.zone)).unwrap_or_default();
+    let until = hold.map_or_default(|hold| formatter.format_time_in_zone(hold.expires_at_ms, &details.zone));
     let (is_current, label) = match kind {
         WaitlistMessageKind::Confirm => (entry.state == EntryState::Unconfirmed, texts.buttons.join_waitlist),
         WaitlistMessageKind::Joined => (entry.state == EntryState::Waiting, texts.buttons.view_waitlist_entry),
@@ -46,7 +46,7 @@ pub(super) fn content(
     };
     let moment = formatter.format_showtime(details);
     let (day, time) = super::day_and_time(formatter, details);
-    let venue = state.venue(view.plan.venue).map(|venue| venue.details.name.to_string()).unwrap_or_default();
+    let venue = state.venue(view.plan.venue).map_or_default(|venue| venue.details.name.to_string());
     let places = places(&view, hold.map(|hold| &**hold), formatter);
     // For an invitation to an extra showtime, find the showtime that the person originally waited for.
     let old = state.invited_from(id).next().and_then(|old| state.entry(old));
@@ -76,10 +76,7 @@ pub(super) fn content(
     }
     is_current.then(|| EmailContent {
         language: texts.language,
-        from: state
-            .organization(entry.organization)
-            .map(|organization| organization.name.to_string())
-            .unwrap_or_default(),
+        from: state.organization(entry.organization).map_or_default(|organization| organization.name.to_string()),
         variables,
         cards: vec![Card { title, lines: rows, ..Card::default() }],
         link: Some((label, url)),

@@ -197,7 +197,7 @@ pub(crate) fn totals(content: &EmailContent) -> String {
 
 /// The e-mail's button, in the organization's colour.
 pub(crate) fn button(content: &EmailContent, branding: &Branding) -> String {
-    content.link.as_ref().map(|(label, link)| button_to(link, label, branding)).unwrap_or_default()
+    content.link.as_ref().map_or_default(|(label, link)| button_to(link, label, branding))
 }
 
 fn button_to(link: &str, label: &str, branding: &Branding) -> String {
@@ -247,7 +247,7 @@ pub(crate) fn contact(content: &EmailContent) -> String {
         dialled(&footer.phone),
         markup(&footer.phone)
     );
-    let reference = content.banner.reference.as_ref().map(|(_, value)| markup(value)).unwrap_or_default();
+    let reference = content.banner.reference.as_ref().map_or_default(|(_, value)| markup(value));
     let reference = format!("<b style=\"white-space:nowrap\">{reference}</b>");
     format!(
         "<h2 style=\"{HEADING};{TITLE_FONT}\">{}</h2><p style=\"margin:0;{FONT};font-size:16px;line-height:24px\">{}</p>\n",

@@ -113,7 +113,7 @@ fn banner(content: &EmailContent, branding: &Branding) -> String {
             markup(value)
         );
     }
-    let mut out = branding.logo.as_ref().map(blocks::logo).unwrap_or_default();
+    let mut out = branding.logo.as_ref().map_or_default(blocks::logo);
     if out.is_empty() && !content.from.is_empty() {
         out =
             format!("<div style=\"{TITLE_FONT};font-size:20px;letter-spacing:-.4px\">{}</div>", markup(&content.from));

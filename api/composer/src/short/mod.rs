@@ -48,7 +48,7 @@ impl Composer {
         // A notification has no link after its text, so the colon would lead nowhere.
         let sentence = text.strip_suffix(':').filter(|_| message.channel() == Channel::Push);
         let text = sentence.map_or_else(|| text.clone(), |sentence| format!("{sentence}."));
-        let event_title = content.cards.first().map(|card| card.title.clone()).unwrap_or_default();
+        let event_title = content.cards.first().map_or_default(|card| card.title.clone());
         Some(ShortMessage { language: content.language, title: content.subject, text, link, event_title })
     }
 }

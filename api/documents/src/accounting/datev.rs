@@ -204,7 +204,7 @@ impl Batch<'_> {
             let voucher = Self::voucher(journal, id, posting, time::date_of(id.at_ms, &zone).clamp(first, last));
             pairs(&journal.state.entry_lines(id, posting)).into_iter().try_for_each(|pair| book(&voucher, pair))
         })?;
-        let deferred = self.report.sections.get(&self.currency).map(|figures| figures.deferred).unwrap_or_default();
+        let deferred = self.report.sections.get(&self.currency).map_or_default(|figures| figures.deferred);
         let text = Locale::for_language(Some("de")).texts.month.deferred_revenue.to_owned();
         let voucher = Voucher { date: last, number: period.month.to_string(), text };
         book(&voucher, ("revenue_other", "deferred_revenue", deferred.added - deferred.released))
@@ -228,7 +228,7 @@ impl Batch<'_> {
         let DatevSettings { chart, adviser, client, first_month, account_length, accounts: _ } = self.settings;
         let created =
             time::timestamp(self.created_at_ms).to_zoned_datetime(zone.clone()).strftime("%Y%m%d%H%M%S000").to_string();
-        let [adviser, client] = [adviser, client].map(|number| number.map(|n| n.to_string()).unwrap_or_default());
+        let [adviser, client] = [adviser, client].map(|number| number.map_or_default(|n| n.to_string()));
         let year = first.year() - i16::from(first.month().unsigned_abs() < *first_month);
         let [from, until] = [first, first.last_of_month()].map(|day| day.strftime("%Y%m%d").to_string());
         let (month, currency) = (self.report.period.month, self.currency);

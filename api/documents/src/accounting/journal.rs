@@ -188,9 +188,9 @@ impl<'a> Journal<'a> {
                 // Show a gift voucher's id, never its code, which is as good as money.
                 (Some(tender), _) => tender.gift.map_or_else(|| tender.reference.to_string(), |gift| gift.to_string()),
                 (None, Some((title, starts))) => {
-                    format!("{title}, {starts}{}", name.map(|name| format!(": {name}")).unwrap_or_default())
+                    format!("{title}, {starts}{}", name.map_or_default(|name| format!(": {name}")))
                 }
-                (None, None) => name.map(ToString::to_string).unwrap_or_default(),
+                (None, None) => name.map_or_default(ToString::to_string),
             };
             vec![
                 Cell::DateTime(at.clone()),

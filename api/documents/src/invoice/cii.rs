@@ -185,7 +185,7 @@ impl Writer<'_> {
         let issued = self.details.corrected_issued_at_ms;
         let corrected = [
             text("IssuerAssignedID", invoice.corrects.as_deref().unwrap_or_default()),
-            issued.map(|ms| date("FormattedIssueDateTime", "qdt", ms, zone(invoice))).unwrap_or_default(),
+            issued.map_or_default(|ms| date("FormattedIssueDateTime", "qdt", ms, zone(invoice))),
         ];
         let content = [
             if invoice.unpaid > 0 { text("PaymentReference", &payment_reference(invoice)) } else { String::new() },

@@ -95,7 +95,7 @@ impl PrintedTicket {
         Some(Self {
             organizer: organization.name.to_string(),
             heading: if is_pass { texts.card.pass_heading } else { texts.card.heading },
-            title: state.package(seat.package).map(|package| state.package_title(package)).unwrap_or_default(),
+            title: state.package(seat.package).map_or_default(|package| state.package_title(package)),
             date_time: if is_pass { texts.card.pass_every_date } else { texts.card.every_date }.to_owned(),
             venue: venue.name.to_string(),
             address: crate::venue::address(venue, ", "),

@@ -85,7 +85,7 @@ fn color(image: &Image) -> String {
 }
 
 fn focus(palette: Option<&ImageStyle>) -> Focus {
-    palette.map(|palette| palette.focus).unwrap_or_default()
+    palette.map_or_default(|palette| palette.focus)
 }
 
 pub(crate) fn view(image: &Image, palette: Option<&ImageStyle>) -> ImageJson {
@@ -194,8 +194,8 @@ impl EventImageBody {
         Self {
             colors: palette.copied().map(ColorsJson::new),
             focus: palette.map(|palette| palette.focus).filter(|at| *at != Focus::default()).map(FocusJson::new),
-            color: image.map(|i| color(i)).unwrap_or_default(),
-            files: image.map(|i| files(i)).unwrap_or_default(),
+            color: image.map_or_default(|i| color(i)),
+            files: image.map_or_default(|i| files(i)),
             ..Self::new(event_image)
         }
     }

@@ -91,7 +91,7 @@ impl TicketsLeft {
         let price = self.price_from.map(|price| price.amount);
         let is_usual = self.status == TicketsStatus::Available && price == lowest_price(state, showtime, now_ms);
         let left = if self.is_sold_out() { Some(0) } else { self.count };
-        let left = left.map(|left| left.to_string()).unwrap_or_default();
+        let left = left.map_or_default(|left| left.to_string());
         (!is_usual).then(|| format!("l{left}f{}", price.unwrap_or(-1)))
     }
 }

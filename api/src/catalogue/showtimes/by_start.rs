@@ -112,7 +112,7 @@ impl ListedShowtime {
             .can_read_orders(organization)
             .then(|| unpaid.entry(organization).or_insert_with(|| state.unpaid_by_showtime(organization)))
             .and_then(|sums| sums.get(&id).copied().filter(|amount| *amount > 0));
-        let counts = state.inventory(id).map(|inventory| inventory.total()).unwrap_or_default();
+        let counts = state.inventory(id).map_or_default(|inventory| inventory.total());
         ListedShowtimeJson {
             showtime: view(app, state, &showtime, caller.can_see_unpublished(organization), now_ms),
             places_changed: (caller.can_read_orders(organization) && state.places_changed_at_ms(id).is_some())

@@ -79,9 +79,9 @@ impl AccountJson {
     fn from_account(account: Option<&BankAccount>, currency: Currency) -> Self {
         Self {
             offered: account.is_some_and(|bank_account| bank_account.is_offered),
-            holder: account.map(|bank_account| bank_account.holder.to_string()).unwrap_or_default(),
-            iban: account.map(|bank_account| bank::grouped(&bank_account.iban)).unwrap_or_default(),
-            bic: account.map(|bank_account| bank_account.bic.to_string()).unwrap_or_default(),
+            holder: account.map_or_default(|bank_account| bank_account.holder.to_string()),
+            iban: account.map_or_default(|bank_account| bank::grouped(&bank_account.iban)),
+            bic: account.map_or_default(|bank_account| bank_account.bic.to_string()),
             currency,
             days: account.map_or(7, |bank_account| bank_account.days),
             grace_days: account.map_or(3, |bank_account| bank_account.grace_days),

@@ -235,8 +235,8 @@ fn preview_lines(state: &State, lines: &[Line], imported: &Imported) -> Vec<Line
         missing: credit.and_then(|credit| verdicts::of(state, credit).missing),
         why: credit.and_then(|credit| verdicts::of(state, credit).why),
         doubt: credit.and_then(Credit::doubt).map(Into::into),
-        orders: credit.map(|credit| credits::order_names(state, &credit.orders)).unwrap_or_default(),
-        suggestions: credit.map(|credit| suggestions.for_credit(state, credit)).unwrap_or_default(),
+        orders: credit.map_or_default(|credit| credits::order_names(state, &credit.orders)),
+        suggestions: credit.map_or_default(|credit| suggestions.for_credit(state, credit)),
     });
     json.collect()
 }

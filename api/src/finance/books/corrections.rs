@@ -257,7 +257,7 @@ pub(crate) async fn reverse(
     let (posting, currency) = find_posting(&app, &request, &id).await?;
     let ReversalBody { reason, tenders } = request.json()?;
     let replacement = tenders.map(|tenders| tendering(tenders, Some(currency)));
-    let recorded = app.cluster.state().manual_posting(posting).map(|manual| manual.payment.tenders).unwrap_or_default();
+    let recorded = app.cluster.state().manual_posting(posting).map_or_default(|manual| manual.payment.tenders);
     let replacing = replacement.iter().flat_map(|payment| &payment.tenders).map(|tender| tender.method);
     check_role(&request.caller, recorded.iter().map(|tender| tender.method).chain(replacing))?;
     let command = ReversePosting { posting, reason: tidy(&reason).into(), replacement };

@@ -94,9 +94,9 @@ pub(crate) struct SettingsJson {
 impl SettingsJson {
     pub(crate) fn new(settings: Option<&InvoiceSettings>) -> Self {
         Self {
-            seller: PartyJson::new(&settings.map(|invoicing| invoicing.seller.clone()).unwrap_or_default(), None),
-            prefix: settings.map(|invoicing| invoicing.prefix.to_string()).unwrap_or_default(),
-            footer: settings.map(|invoicing| invoicing.footer.to_string()).unwrap_or_default(),
+            seller: PartyJson::new(&settings.map_or_default(|invoicing| invoicing.seller.clone()), None),
+            prefix: settings.map_or_default(|invoicing| invoicing.prefix.to_string()),
+            footer: settings.map_or_default(|invoicing| invoicing.footer.to_string()),
             due_days: settings.map_or(DUE_DAYS, |invoicing| invoicing.due_days),
             exemption_reason: settings.and_then(|invoicing| invoicing.exemption_reason.as_deref()).map(Into::into),
         }

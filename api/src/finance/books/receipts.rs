@@ -169,7 +169,7 @@ fn receipt_json<'a>(state: &'a State, receipt: &'a Receipt) -> ReceiptJson<'a> {
     let sold = order.and_then(|order| state.order(order)?.parts.get(receipt.parts.clone())).unwrap_or_default();
     // A showtime with orders cannot be deleted, so the parts always have their receipt.
     let sold = places::receipt_of_parts(state, receipt.currency, sold);
-    let (reductions, fees_waived) = sold.map(|sold| (sold.reductions, sold.fees_waived)).unwrap_or_default();
+    let (reductions, fees_waived) = sold.map_or_default(|sold| (sold.reductions, sold.fees_waived));
     ReceiptJson {
         number: format!("P{}-{}-{}", id.index, id.nth.0, id.nth.1),
         kind: match receipt.kind {

@@ -129,7 +129,7 @@ fn view(app: &App, organization: OrganizationId) -> Result<ApiResponse, Problem>
         accounts: merchant.accounts.iter().map(account).collect(),
         test_sales,
         webhook_url: format!("{base}/api/v1/payments/webhook/{organization}"),
-        webhook_events: stripe.map(|stripe| stripe.events().to_vec()).unwrap_or_default(),
+        webhook_events: stripe.map_or_default(|stripe| stripe.events().to_vec()),
         webhook_api_version: stripe.map_or("", |stripe| stripe.api_version()),
     };
     Ok(ApiResponse::ok(&json)?.at_index(state.index()))

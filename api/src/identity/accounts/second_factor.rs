@@ -164,7 +164,7 @@ pub(crate) async fn offer(AxumState(app): AxumState<App>, request: WriteRequest)
         "otpauth://totp/{host}:{}?secret={secret}&issuer={host}",
         utf8_percent_encode(&user.email, ESCAPED_IN_LABEL)
     );
-    let qr = QrMatrix::encode(&uri).map(|matrix| matrix.svg()).unwrap_or_default();
+    let qr = QrMatrix::encode(&uri).map_or_default(|matrix| matrix.svg());
     ApiResponse::ok(&OfferJson { seed: format!("{seed:032x}"), secret, uri, qr })
 }
 

@@ -184,7 +184,7 @@ async fn change_contact(
     }
     let written = app.write(request, tenant, ChangeContact { id, organization, change }).await?;
     let contact = app.cluster.state().contact(id).cloned();
-    let (phone, browsers) = contact.map(|current| (current.phone.clone(), current.browsers.len())).unwrap_or_default();
+    let (phone, browsers) = contact.map_or_default(|current| (current.phone.clone(), current.browsers.len()));
     written.ok(&ContactJson { phone, browsers })
 }
 

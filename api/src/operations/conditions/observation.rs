@@ -301,7 +301,7 @@ impl Observation {
             NodeState::Damaged => add(Kind::NodeDamaged, node.damage.clone().unwrap_or_default()),
             NodeState::Drained => add(Kind::NodeDrained, "it has been drained, or is stopping".to_owned()),
             NodeState::NotReady if node.is_voter => {
-                let reasons = facts.map(|facts| facts.not_ready.join(", ")).unwrap_or_default();
+                let reasons = facts.map_or_default(|facts| facts.not_ready.join(", "));
                 add(Kind::NodeNotReady, format!("its /readyz says {reasons}"));
             }
             NodeState::NotReady | NodeState::Up => {}

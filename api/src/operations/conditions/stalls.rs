@@ -57,7 +57,7 @@ async fn messages(app: &App, now_ms: u64) -> [(Channel, Progress); Channel::ALL.
                 DeliveryStatus::Sent { at_ms } | DeliveryStatus::Failed { at_ms, .. } => progress.done(at_ms),
                 DeliveryStatus::Waiting if !is_due() => {}
                 DeliveryStatus::Waiting if message.kind.is_bulk() => {
-                    progress.waits(message.queued_at_ms, LONG_PATIENCE_MS)
+                    progress.waits(message.queued_at_ms, LONG_PATIENCE_MS);
                 }
                 DeliveryStatus::Waiting => progress.waits(message.queued_at_ms, PATIENCE_MS),
             }

@@ -165,7 +165,7 @@ fn page(state: &State, door: ShowtimeId, query: &DoorListQuery, after: Option<Or
                 label: showtime_view
                     .as_ref()
                     .map_or_else(String::new, |showtime_view| showtime_view.label(ticket.place)),
-                attributes: showtime_view.as_ref().map(|view| view.attribute_names(ticket.place)).unwrap_or_default(),
+                attributes: showtime_view.as_ref().map_or_default(|view| view.attribute_names(ticket.place)),
                 ticket_type_name: priced
                     .map_or("", |(view, l)| view.ticket_type_name(l.tier, l.ticket_type))
                     .to_owned(),

@@ -86,9 +86,7 @@ fn party(state: &State, order: &Order, showtime: ShowtimeId) -> Option<(TicketPl
     let (first, plan) = (tickets.first()?, state.plan(order.part_of(tickets.first()?)?.places.plan)?);
     let label = |place| match place {
         TicketPlace::Seat(seat) => plan.label(seat),
-        TicketPlace::Area(area) => {
-            plan.areas.get(usize::from(area)).map(|one| one.name.to_string()).unwrap_or_default()
-        }
+        TicketPlace::Area(area) => plan.areas.get(usize::from(area)).map_or_default(|one| one.name.to_string()),
     };
     let mut places: Vec<String> = tickets.iter().map(|ticket| label(ticket.place)).collect();
     places.dedup();
@@ -187,7 +185,7 @@ impl CollectedJson {
             Err(rejection) if *rejection == Conflict::NothingToCollect.into() => "nothing_ordered",
             Err(_) => return Self::refused("void"),
         };
-        let all = state.order_of_ticket(c.ticket).map(|order| lines_at(state, order, showtime)).unwrap_or_default();
+        let all = state.order_of_ticket(c.ticket).map_or_default(|order| lines_at(state, order, showtime));
         let is_marked = |one: &LineJson| outcome.is_ok_and(|marked| marked.contains(&(one.order, one.line)));
         let (lines, others) = all.into_iter().partition(is_marked);
         Self { verdict, lines, others }

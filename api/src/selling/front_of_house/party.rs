@@ -116,7 +116,7 @@ impl Parties<'_> {
             first_place,
             tickets,
             wheelchair_spaces: spaces.map(|place| self.view.label(*place)).collect(),
-            access_needs: details.map(|details| details.profile.access_needs.to_string()).unwrap_or_default(),
+            access_needs: details.map_or_default(|details| details.profile.access_needs.to_string()),
             institution: details.is_some_and(|details| details.is_institution),
             customer: customer.map(|customer| customer.id),
             phone: phone.filter(|phone| !phone.is_empty()).map(str::to_owned),
@@ -139,7 +139,7 @@ impl Parties<'_> {
             comps: tickets().filter(|ticket| order.is_comp(ticket)).count(),
             companions: terms.filter(|terms| is_companion(terms)).count(),
             pickup: order.pickup.map(Into::into),
-            reason: order.waiver.as_ref().map(|waiver| waiver.reason.to_string()).unwrap_or_default(),
+            reason: order.waiver.as_ref().map_or_default(|waiver| waiver.reason.to_string()),
             note: order.note.to_string(),
             to_pay: (unpaid > 0).then(|| MoneyJson::new(unpaid, order.total.currency)),
             ..PartyJson::default()

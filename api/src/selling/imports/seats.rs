@@ -85,8 +85,7 @@ impl SeatIndex {
         }
         let areas = (0_u16..).zip(&plan.areas).filter(|(_, area)| area.capacity > 0);
         let by_name = areas.clone().flat_map(|(at, area)| [(key(&area.name), at), (key(&area.id), at)]);
-        let only =
-            Some(areas.clone().map(|(at, _)| at)).filter(|_| plan.seats.is_empty() && areas.clone().count() == 1);
+        let only = (plan.seats.is_empty() && areas.clone().count() == 1).then(|| areas.clone().map(|(at, _)| at));
         let has_sections = plan.sections.len() > 1;
         Self {
             by_full_label: whole,

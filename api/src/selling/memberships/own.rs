@@ -87,7 +87,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
         organization,
         customer,
         household: others.filter_map(|id| NamedJson::for_address(&state, id, &email)).collect(),
-        name: state.own_details(customer, &email).map(|details| details.name.into()).unwrap_or_default(),
+        name: state.own_details(customer, &email).map_or_default(|details| details.name.into()),
         email: email.into(),
         memberships: own.iter().map(|one| MembershipJson::new(&state, one, app.now_ms()).with_qr_svg()).collect(),
         schemes: schemes.map(|scheme| SchemeJson::new(scheme)).collect(),
@@ -236,7 +236,7 @@ pub(crate) async fn activate(AxumState(app): AxumState<App>, request: WriteReque
     app.cluster.linearizable().await?;
     let organization = app.must_find(|state| Some(state.membership(id)?.organization)).await?;
     let link = QrMatrix::encode(&format!("{}/member#{token}", base_url(&app)));
-    let qr_svg = link.map(|matrix| matrix.svg()).unwrap_or_default();
+    let qr_svg = link.map_or_default(|matrix| matrix.svg());
     let json = || {
         app.find_written(|state| {
             let membership = state.membership(id)?;

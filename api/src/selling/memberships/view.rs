@@ -136,7 +136,7 @@ impl MembershipJson {
             scheme_name: state.scheme_name(membership.scheme).to_owned(),
             state: StateJson::of(membership.state, state.phase(membership, now_ms)),
             customer: customer.map(|customer| customer.id),
-            name: customer.map(|customer| customer.details.name.to_string()).unwrap_or_default(),
+            name: customer.map_or_default(|customer| customer.details.name.to_string()),
             number: membership.number.to_string(),
             starts_at: (membership.ends_at_ms > 0).then(|| Time(starts_at_ms(state, membership))),
             valid_from: membership.days_ms().map(|[first_ms, _]| day(first_ms)),

@@ -76,7 +76,7 @@ fn placed_time(state: &State, order: &Order, view: Option<&ShowtimeView>) -> Str
 }
 
 fn title(state: &State, view: &ShowtimeView) -> String {
-    state.event(view.showtime.event).map(|event| event.details.title.to_string()).unwrap_or_default()
+    state.event(view.showtime.event).map_or_default(|event| event.details.title.to_string())
 }
 
 /// Joins the distinct texts in order of first occurrence.
@@ -254,7 +254,7 @@ impl OrderSpreadsheet {
         line.text(&answers::text(order, showtimes));
         line.text(&order.note);
         line.text(&order.booking_reference().to_string());
-        line.text(&order.campaign.as_ref().map(|campaign| campaign.label()).unwrap_or_default());
+        line.text(&order.campaign.as_ref().map_or_default(|campaign| campaign.label()));
         line.end()
     }
 
@@ -278,10 +278,10 @@ impl OrderSpreadsheet {
         });
         push_buyer(&mut line, order);
         line.text(ticket.holder.as_ref().map_or("", |holder| &holder.name));
-        line.text(&view.map(|view| title(state, view)).unwrap_or_default());
-        line.raw(&view.map(start_time).unwrap_or_default());
-        line.text(&view.map(|view| view.label(ticket.place)).unwrap_or_default());
-        line.text(&priced.map(|(view, line)| view.ticket_kind_name(line.tier, line.ticket_type)).unwrap_or_default());
+        line.text(&view.map_or_default(|view| title(state, view)));
+        line.raw(&view.map_or_default(start_time));
+        line.text(&view.map_or_default(|view| view.label(ticket.place)));
+        line.text(&priced.map_or_default(|(view, line)| view.ticket_kind_name(line.tier, line.ticket_type)));
         line.text(&order.total.currency.to_string());
         line.money(Money { amount: priced.map_or(0, |(_, line)| line.unit_total()), ..order.total });
         line.text(&answers::text_for(state, order, ticket));

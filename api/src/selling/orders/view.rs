@@ -356,9 +356,9 @@ pub(crate) fn refund<'a>(
             .map(|state| state.refund_charged_back(order.id, refund.id))
             .filter(|amount| *amount > 0)
             .map(|amount| MoneyJson::new(amount, order.total.currency)),
-        paid_out: state.map(|state| paid_out(state, order, refund.id, viewer)).unwrap_or_default(),
+        paid_out: state.map_or_default(|state| paid_out(state, order, refund.id, viewer)),
         deducted: deducted.map(|amount| MoneyJson::new(amount, order.total.currency)),
-        credited: state.map(|state| remote::credited(state, order, refund.id, viewer)).unwrap_or_default(),
+        credited: state.map_or_default(|state| remote::credited(state, order, refund.id, viewer)),
     }
 }
 
@@ -462,26 +462,26 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
         total: order.total.into(),
         payments,
         balance: for_staff.and_then(|state| BalanceJson::new(state, order)),
-        credit: state.as_ref().map(|state| CreditJson::of_order(state, order)).unwrap_or_default(),
+        credit: state.as_ref().map_or_default(|state| CreditJson::of_order(state, order)),
         credit_withheld: state.as_ref().and_then(|state| unless_zero(withheld_of_order(state, order))),
         invoice_missing: for_staff
             .and_then(|state| Some(state.missing_for_invoice(order)?.fields()))
             .unwrap_or_default(),
         rounding: if let Payment::Desk(paid) = &order.payment { unless_zero(paid.rounding) } else { None },
         unpaid: state.as_ref().and_then(|state| unless_zero(state.unpaid(order.organization, order.id))),
-        invoice_payments: state.as_ref().map(|state| invoice_payments(state, order, viewer)).unwrap_or_default(),
+        invoice_payments: state.as_ref().map_or_default(|state| invoice_payments(state, order, viewer)),
         transfer: state.as_ref().and_then(|state| TransferInstructions::for_order(state, order)),
         to_return: state.as_ref().and_then(|state| unless_zero(to_return(state, order, viewer))),
         payer_iban: for_staff.and_then(|state| remote::payer_iban(state, order)),
         gift: state.as_ref().and_then(|state| remote::gift(state, order, viewer)),
         test: matches!(account, Some((Mode::Test, _))).then_some(true),
         stripe_account: account.filter(|_| staff).map(|(_, reference)| reference.into()),
-        disputes: for_staff.map(|state| disputes(state, order)).unwrap_or_default(),
+        disputes: for_staff.map_or_default(|state| disputes(state, order)),
         refunds: order.refunds.iter().map(|one| refund(state.as_deref(), order, one, viewer)).collect(),
         exchanges: order.exchanges().iter().map(|exchange| ExchangeJson::new(order, exchange)).collect(),
         exchange_payment,
         tickets: order.tickets.iter().filter_map(|t| tickets::view(order, showtimes, t)).collect(),
-        season_tickets: state.as_ref().map(|state| OrderedSeatJson::all(state, order)).unwrap_or_default(),
+        season_tickets: state.as_ref().map_or_default(|state| OrderedSeatJson::all(state, order)),
         asked,
         placed_at: Time(order.placed_at_ms),
         updated_at,

@@ -105,7 +105,7 @@ pub(super) fn all<'a>(
             title: view.title(),
             starts_at: Time(view.showtime.details.starts_at_ms),
             zone: &view.showtime.details.zone,
-            venue_name: state.venue(view.plan.venue).map(|venue| venue.details.name.to_string()).unwrap_or_default(),
+            venue_name: state.venue(view.plan.venue).map_or_default(|venue| venue.details.name.to_string()),
             label: view.label(current.place),
             attributes: view.attribute_names(current.place),
             status: status(order, current, view, now_ms),

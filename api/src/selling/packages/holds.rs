@@ -104,7 +104,7 @@ fn date(state: &State, hold: &Hold, view: &ShowtimeView, seats: &[SeasonSeat]) -
         title: view.title().to_owned(),
         starts_at: Time(view.showtime.details.starts_at_ms),
         zone: view.showtime.details.zone.to_string(),
-        venue_name: state.venue(view.plan.venue).map(|venue| venue.details.name.to_string()).unwrap_or_default(),
+        venue_name: state.venue(view.plan.venue).map_or_default(|venue| venue.details.name.to_string()),
         total: MoneyJson::new(hold.places.total(), hold.places.currency),
         places,
     }
@@ -211,7 +211,7 @@ pub(crate) async fn place(
         };
         let (home, inventory) = found.map_err(|rejection| Problem::rejected(&rejection, None))?;
         let wanted = holds::hold_command(&app, &request, &home, &body, inventory, HoldPermission::Open)?;
-        let presales = app.cluster.state().package(package).map(|one| one.details.presales.clone()).unwrap_or_default();
+        let presales = app.cluster.state().package(package).map_or_default(|one| one.details.presales.clone());
         let wanted = body.with_beneficiary(wanted, &app, &request, (organization, &presales), None)?;
         let result = app.propose(&request, organization, HoldPackage { package, wanted }).await?;
         if let Err(Rejection::PlanChanged) = &result.outcome {

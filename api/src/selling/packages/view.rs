@@ -197,15 +197,15 @@ fn date(
     DateJson {
         showtime: showtime.id,
         event: showtime.event,
-        title: event.map(|event| event.title.to_string()).unwrap_or_default(),
-        summary: event.map(|event| event.summary.to_string()).unwrap_or_default(),
+        title: event.map_or_default(|event| event.title.to_string()),
+        summary: event.map_or_default(|event| event.summary.to_string()),
         images: event
             .and_then(|event| event.images.first())
             .map(|one| EventImageBody::with_details(one, state))
             .into_iter()
             .collect(),
         venue,
-        venue_name: state.venue(venue).map(|venue| venue.details.name.to_string()).unwrap_or_default(),
+        venue_name: state.venue(venue).map_or_default(|venue| venue.details.name.to_string()),
         starts_at: Time(showtime.details.starts_at_ms),
         zone: showtime.details.zone.to_string(),
         status: match dates.status(showtime) {
@@ -232,14 +232,14 @@ fn prices(dates: &PackageDates<'_>, renewed: &PackageDates<'_>, home: Option<&Sh
             home_tier: at_home.map_or(&entered.tier, |(_, tier)| &tier.id).to_string(),
             ticket_type: entered.ticket_type.as_deref().map(str::to_owned),
             name: entered.name.to_string(),
-            ticket_type_id: found.map(|found| found.ticket_type.id.to_string()).unwrap_or_default(),
+            ticket_type_id: found.map_or_default(|found| found.ticket_type.id.to_string()),
             ticket_type_name: found.map_or(&entered.name, |found| &found.ticket_type.name).to_string(),
             companion: found.and_then(|found| found.ticket_type.companion.map(|()| true)),
             price: money(entered.price),
             current_price: money(current),
             renewal_price: found.map(|found| found.costs(renewed).0).filter(|price| *price != current).map(money),
             single_price: money(single),
-            shares: found.map(|found| found.shares.clone()).unwrap_or_default(),
+            shares: found.map_or_default(|found| found.shares.clone()),
         }
     });
     each.collect()

@@ -83,7 +83,7 @@ pub(crate) async fn respond(app: &App, id: ShowtimeId, request: Request) -> Resu
     let status = queue_status(app, id, ticket.as_deref()).await?;
     let needs_link = pass.is_none() && (queue.settings.proof != Proof::Off || feedback == FormFeedback::AddressLimit);
     let page = Page { texts, showtime: &showtime, queue: &status, pass: pass.as_deref(), needs_link, feedback };
-    let title = app.cluster.state().event(showtime.event).map(|event| event.details.title.clone()).unwrap_or_default();
+    let title = app.cluster.state().event(showtime.event).map_or_default(|event| event.details.title.clone());
     let mut response = ApiResponse::bytes("text/html; charset=utf-8", page.render(&title).into()).into_response();
     let mut set = |name: HeaderName, value: String| {
         response.headers_mut().extend(HeaderValue::try_from(value).ok().map(|value| (name, value)));

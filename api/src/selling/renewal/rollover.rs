@@ -114,7 +114,7 @@ impl OutcomeJson {
         let exceptions = impossible.iter().chain(&moved).chain(&substituted).chain(&in_arrears);
         let exceptions = exceptions.unique_by(|right| right.id).filter(|_| names_people);
         let before = state.renewal(package).and_then(|renewal| renewal.follows);
-        let left_out = before.map(|before| left_out(state, before)).unwrap_or_default();
+        let left_out = before.map_or_default(|before| left_out(state, before));
         Ok(Self {
             left_out: left_out.len(),
             left_out_parties: left_out.into_iter().filter(|_| names_people).take(EXCEPTIONS_MAX).collect(),

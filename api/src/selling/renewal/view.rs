@@ -447,7 +447,7 @@ impl<'a> RightViews<'a> {
             starts_at: Time(date.details.starts_at_ms),
             zone: date.details.zone.to_string(),
             postponed: date.is_called_off(),
-            venue_name: venue.map(|venue| venue.details.name.to_string()).unwrap_or_default(),
+            venue_name: venue.map_or_default(|venue| venue.details.name.to_string()),
         }
     }
 

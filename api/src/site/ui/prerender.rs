@@ -366,7 +366,7 @@ impl Renderer {
         hits: &[HitJson],
         is_filtered: bool,
     ) -> Prerendered {
-        let title = |hit: &HitJson| state.event(hit.id).map(|event| event.details.title.clone()).unwrap_or_default();
+        let title = |hit: &HitJson| state.event(hit.id).map_or_default(|event| event.details.title.clone());
         let poster = organization.and_then(|organization| organization.brand.poster.as_ref()).filter(|_| !is_filtered);
         let lead = lead_event(state, hits, self.language()).filter(|_| !is_filtered && poster.is_none());
         let venues = || hits.iter().filter_map(|hit| next_venue(state, hit));

@@ -281,7 +281,7 @@ async fn render(app: &App, request: &Parts, shell: &str, preloads: String, is_kn
     } else if let Some(id) = showtime_with_queue(app, path) {
         // The seating plan is not preloaded, because most visitors have to queue and many never reach the seat map.
         add_showtime_page(app, id, language, &mut content).await;
-        let query = uri.query().map(|query| format!("?{query}")).unwrap_or_default();
+        let query = uri.query().map_or_default(|query| format!("?{query}"));
         content.redirect_without_scripts(&format!("/q/{id}/plain{query}"));
     } else if let Some(id) = path.strip_prefix("/s/").and_then(|id| id.parse::<ShowtimeId>().ok()) {
         if let Some(plan) = add_showtime_page(app, id, language, &mut content).await {

@@ -19,7 +19,7 @@ pub(crate) fn totp_code(node: &Node, secret: &str, steps_ahead: u64) -> String {
         bits
     });
     let key: Vec<u8> =
-        bits.as_bytes().chunks_exact(8).map(|byte| byte.iter().fold(0, |n, b| n << 1 | (b - b'0'))).collect();
+        bits.as_bytes().as_chunks::<8>().0.iter().map(|byte| byte.iter().fold(0, |n, b| n << 1 | (b - b'0'))).collect();
     let step = node.clock.wall_ms() / 30_000 + steps_ahead;
     let tag = sign(&Key::new(HMAC_SHA1_FOR_LEGACY_USE_ONLY, &key), &step.to_be_bytes());
     let at = usize::from(tag.as_ref()[19] & 15);

@@ -261,7 +261,7 @@ async fn a_hold_needs_admission_and_admission_expires() {
     assert_eq!((&refused["queue"], room.node.cluster.applied()), (&json!(room.path("/queue")), before));
     let first = room.join(&[], &visitor(1)).await.expect(200);
     assert_eq!(first["ticket"]["state"], "admitted", "nobody waits, so there is no waiting");
-    let forged = format!("uqt_{}", &ticket_token(&first)[4..].chars().rev().collect::<String>());
+    let forged = format!("uqt_{}", ticket_token(&first)[4..].chars().rev().collect::<String>());
     room.hold(&[("x-queue-ticket", &forged)], 1).await.problem(429, "queue-required");
 
     let ticket = ("x-queue-ticket", ticket_token(&first));

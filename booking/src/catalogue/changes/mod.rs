@@ -79,7 +79,7 @@ impl Row {
         let is_delayed = pending::is_delayed(state, &before, notice);
         let checked =
             pending::check(&before, &after, is_delayed).and_then(|()| check_update(state, &before, &after, true));
-        let changed_places = checked.as_ref().map(|ok| changed_places(state, &before, ok)).unwrap_or_default();
+        let changed_places = checked.as_ref().map_or_default(|ok| changed_places(state, &before, ok));
         let warnings = checked.as_ref().map(|ok| warnings::of(state, &before, &after, (ok, &changed_places), now_ms));
         let warnings = warnings.unwrap_or_default();
         let is_included = checked.is_ok() && before.details != after && edit.include.unwrap_or(warnings.is_empty());

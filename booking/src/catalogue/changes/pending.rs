@@ -67,7 +67,7 @@ impl PendingChange {
 
 /// A new date that concerns nobody takes effect at once, and so does the return of a cancelled showtime.
 pub(super) fn is_delayed(state: &State, before: &Showtime, notice: Option<ScheduleChange>) -> bool {
-    let counts = state.inventory(before.id).map(|inventory| inventory.total()).unwrap_or_default();
+    let counts = state.inventory(before.id).map_or_default(|inventory| inventory.total());
     match notice.filter(|_| before.details.state != ShowtimeState::Cancelled) {
         Some(ScheduleChange::Cancelled | ScheduleChange::Postponed) => true,
         Some(ScheduleChange::Moved(_)) => counts.get(PlaceState::Sold) + counts.get(PlaceState::Held) > 0,

@@ -43,7 +43,7 @@ pub fn place_count(plan: &Plan) -> u32 {
 /// A seat that keeps its place on the page, or its place relative to the stage, has not moved.
 fn has_moved(inventory: &Inventory, plan: &Plan, (from, to): (u32, u32), changed: &BTreeSet<TicketPlace>) -> bool {
     let positions = |plan: &Plan, seat: u32| {
-        let (at, stage) = (plan.seats.get(seat as usize).map(|seat| seat.at).unwrap_or_default(), plan.focal_point);
+        let (at, stage) = (plan.seats.get(seat as usize).map_or_default(|seat| seat.at), plan.focal_point);
         (at, (at.x_milli.wrapping_sub(stage.x_milli), at.y_milli.wrapping_sub(stage.y_milli)))
     };
     let (old, new) = (positions(inventory.plan(), from), positions(plan, to));

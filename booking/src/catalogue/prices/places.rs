@@ -55,7 +55,7 @@ impl Line {
         if without.is_some_and(|places| places == WithoutFees::AllPlaces || price == 0) {
             return Surcharges { fees: 0, tax: prices.taxes_on(price, |tax| tax.on_tickets, each) };
         }
-        prices.tier(self.tier).map(|tier| prices.ticket_charges(tier, price, each)).unwrap_or_default()
+        prices.tier(self.tier).map_or_default(|tier| prices.ticket_charges(tier, price, each))
     }
 }
 

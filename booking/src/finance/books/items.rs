@@ -209,7 +209,7 @@ impl State {
         let Some(order) = kind.order().and_then(|id| self.order(id)) else { return Vec::new() };
         if let PostingKind::Refund(_, id) = kind {
             let refund = order.refund(id).filter(|refund| refund.has_own_posting());
-            return refund.map(|refund| self.refund_items(order, refund)).unwrap_or_default();
+            return refund.map_or_default(|refund| self.refund_items(order, refund));
         }
         let mut items = Vec::new();
         if let PostingKind::Sale(_) | PostingKind::GiftOrdered(_) = kind {

@@ -420,7 +420,7 @@ impl State {
             let (event, details) = (showtime.event, &showtime.details);
             let performance = || Performance { event, starts_at_ms: details.starts_at_ms, zone: details.zone.clone() };
             names.performances.entry(showtime.id).or_insert_with(performance);
-            let title = || self.event(event).map(|event| event.details.title.clone()).unwrap_or_default();
+            let title = || self.event(event).map_or_default(|event| event.details.title.clone());
             names.events.entry(event).or_insert_with(title);
         }
     }

@@ -79,7 +79,7 @@ impl State {
             kind.order().map(PostingKind::Sale)
         };
         let mut goods = Vec::new();
-        for item in source.map(|kind| self.posting_items(kind)).unwrap_or_default() {
+        for item in source.map_or_default(|kind| self.posting_items(kind)) {
             TaxSum::add(&mut goods, item.rate, item.gross, item.tax);
         }
         goods

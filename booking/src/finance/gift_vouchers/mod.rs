@@ -156,7 +156,7 @@ pub(crate) fn create(
     Money { amount, currency }: Money,
     note: &str,
 ) {
-    let code = Code::parse(&new.code).map(|code| code.as_str().into()).unwrap_or_default();
+    let code = Code::parse(&new.code).map_or_default(|code| code.as_str().into());
     let (id, note, issued_at_ms) = (new.id, note.into(), cx.now_ms);
     let tax_rate = Added(state.accounting_settings(organization).and_then(|settings| settings.gift_tax_rate));
     let gift = Gift {

@@ -95,7 +95,7 @@ pub(crate) fn deliver(state: &mut State, cx: &mut Context, order: &Order) {
 
 /// The tender that deducts `amount` from a gift voucher. A negative amount increases the balance.
 pub(crate) fn tender(state: &State, id: GiftId, amount: i64) -> Tender {
-    let reference = state.gift(id).map(|gift| gift.code.clone()).unwrap_or_default();
+    let reference = state.gift(id).map_or_default(|gift| gift.code.clone());
     Tender { method: Method::Gift, amount, reference, gift: Some(id) }
 }
 

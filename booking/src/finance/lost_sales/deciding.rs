@@ -118,7 +118,10 @@ pub(super) fn book_if_refunded(state: &mut State, cx: &mut Context, sale: &mut L
         || state.obstacle(sale) == Some(Obstacle::ContentsUnknown)
         || sale.refunds.iter().any(|lost| lost.tickets.is_empty() && lost.contents.is_none());
     let is_paid_back = says_no_more && sale.refunded_amount() >= lost.order.due().amount.max(1);
-    let has_no_tickets = state.can_book_tickets(sale) && sale.places().is_empty() && lost.order.lines.is_none();
+    let is_donated = |lost: &LostRefund| lost.contents.as_ref().is_some_and(|contents| contents.donation.is_some());
+    let has_lines = lost.order.lines.is_some()
+        || (state.follows(rules_version::LOST_DONATIONS) && sale.refunds.iter().any(is_donated));
+    let has_no_tickets = state.can_book_tickets(sale) && sale.places().is_empty() && !has_lines;
     let is_open_question = state.lost_exchanges_of(sale.id).next().is_some()
         || sale.refunds.iter().any(|lost| sale.is_only_promised(lost) || sale.follows_exchange(lost));
     if (is_paid_back || has_no_tickets) && !is_open_question && state.can_refund_lost(sale) {

@@ -36,7 +36,9 @@ fn adapt(order: &Order, lost: &LostOrder, contents: &ExchangeContents) -> Option
         }
         part.serial = serial?;
     }
-    let is_possible = order.tickets.len() + replaced.len() <= limits::TICKETS_PER_ORDER_MAX
+    let has_party = !old.is_empty() || order.tickets.iter().any(Ticket::is_valid);
+    let is_possible = has_party
+        && order.tickets.len() + replaced.len() <= limits::TICKETS_PER_ORDER_MAX
         && order.total.currency == lost.order.total.currency
         && order.refund_known_as(RefundId(lost.order.id.0)).is_none();
     let first_part = order.parts.len() as u16;

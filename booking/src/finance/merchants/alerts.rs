@@ -79,7 +79,7 @@ pub(crate) fn payment_reported(state: &mut State, cx: &mut Context, order: &Orde
     } else {
         return;
     };
-    let merchant = Merchant { refusals: Added(refusals), ..merchant.map(|m| Merchant::clone(m)).unwrap_or_default() };
+    let merchant = Merchant { refusals: Added(refusals), ..merchant.map_or_default(|m| Merchant::clone(m)) };
     state.merchants.all.insert(&mut cx.journal, order.organization, Arc::new(merchant));
 }
 

@@ -114,7 +114,7 @@ pub(crate) fn import(state: &mut State, cx: &mut Context, c: &ImportBalance) -> 
     }
     for &(at_ms, amount) in changes {
         let (table, key) = (&mut state.merchants.balance_changes, (c.account, at_ms));
-        let mut change = table.get(&key).map(|change| BalanceChange::clone(change)).unwrap_or_default();
+        let mut change = table.get(&key).map_or_default(|change| BalanceChange::clone(change));
         change.amounts.push(amount);
         table.insert(&mut cx.journal, key, Arc::new(change));
     }

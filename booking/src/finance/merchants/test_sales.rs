@@ -90,7 +90,7 @@ fn void(state: &mut State, cx: &mut Context, id: OrderId) -> bool {
     };
     refund_the_rest(state, cx, &order);
     // The test account may be gone by now, and has no money to return.
-    let refunds = state.order(id).map(|order| order.refunds.clone()).unwrap_or_default();
+    let refunds = state.order(id).map_or_default(|order| order.refunds.clone());
     for refund in refunds.iter().filter(|one| !matches!(one.state, RefundState::Done | RefundState::Due)) {
         refunds::reports::mark_as_done(state, cx, id, refund.id);
     }

@@ -223,7 +223,7 @@ impl State {
             (Contract::Membership, Some(Ending::Term)) => {
                 let (_, one) = self.only_membership(order)?;
                 let is_buyers = order.memberships().any(|(_, sold)| sold.id == one.id && !sold.is_gift);
-                let own = Some(one).filter(|_| is_buyers).ok_or(Obstacle::NeedsDecision)?;
+                let own = is_buyers.then_some(one).ok_or(Obstacle::NeedsDecision)?;
                 self.plan_lapse(own, Money { amount: 0, ..order.total })
             }
             (Contract::Subscription, Some(Ending::Term)) => self.plan_subscription(order, None),

@@ -30,7 +30,7 @@ pub(super) fn changes(state: &State, command: &Command) -> Option<Vec<FieldChang
         Command::UpdateOrder(c) => order(state.order(c.order)?, c),
         Command::SetBankAccount(c) => bank_account(state.bank_account(c.organization)?, &c.account),
         Command::SetQueue(c) => {
-            queue(&state.queue(c.showtime).map(|queue| queue.settings.clone()).unwrap_or_default(), &c.settings)
+            queue(&state.queue(c.showtime).map_or_default(|queue| queue.settings.clone()), &c.settings)
         }
         Command::SetRole(c) => Comparison::new(&state.user(c.user)?.role(c.organization), &c.role)
             .value("role", |role| role.map(|role| keyword(role_name(Some(role)))))

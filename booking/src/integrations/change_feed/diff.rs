@@ -154,7 +154,7 @@ fn differs(before: &Order, after: &Order) -> bool {
 fn diff_tickets(before: &[Ticket], order: &Order) -> EventList {
     let mut events = EventList::new();
     for (nth, ticket) in order.tickets.iter().enumerate().filter(|(nth, ticket)| before.get(*nth) != Some(ticket)) {
-        let plan = order.parts.get(usize::from(ticket.part)).map(|part| part.places.plan).unwrap_or_default();
+        let plan = order.parts.get(usize::from(ticket.part)).map_or_default(|part| part.places.plan);
         let redacted = || TicketSnapshot { order: order.id, plan, ticket: personal::redacted_ticket(ticket) };
         let was = before.get(nth);
         let kind = match was {

@@ -109,7 +109,7 @@ impl Index<Call> for CallIndex {
 }
 
 fn edit(state: &mut State, cx: &mut Context, key: CallKey, change: impl FnOnce(&mut Call)) {
-    let mut call = state.calls.all.get(&key).map(|call| Call::clone(call)).unwrap_or_default();
+    let mut call = state.calls.all.get(&key).map_or_default(|call| Call::clone(call));
     change(&mut call);
     if call == Call::default() {
         remove(state, cx, key);

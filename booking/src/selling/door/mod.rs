@@ -138,7 +138,7 @@ pub(crate) fn scan(
     let ticket = order.as_ref().and_then(|order| order.ticket(c.ticket));
     let reply = |verdict, order| Ok(Box::new(Scanned { verdict, ticket: c.ticket, order }));
     let (Some(order), Some(ticket)) = (&order, ticket) else { return reply(Verdict::Unknown, None) };
-    let showtime = order.parts.get(usize::from(ticket.part)).map(|part| part.showtime).unwrap_or_default();
+    let showtime = order.parts.get(usize::from(ticket.part)).map_or_default(|part| part.showtime);
     // An offline door supplies the time of the scan, which is capped at the current time.
     // Any other scan follows all earlier ones, even if cluster time has been set back since.
     let after_all_ms = ticket.scans.last().map_or(0, |last| last.at_ms).max(cx.now_ms);

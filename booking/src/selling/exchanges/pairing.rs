@@ -28,7 +28,7 @@ impl PlaceIds {
             TicketPlace::Area(area) => Some(plan.areas.get(usize::from(area))?.id.clone()),
         });
         let showtime = state.showtime(part.showtime);
-        let tier = prices.tier(line.tier).map(|tier| tier.id.clone()).unwrap_or_default();
+        let tier = prices.tier(line.tier).map_or_default(|tier| tier.id.clone());
         let own_type = prices.ticket_type(line.tier, line.ticket_type).filter(|found| !found.id.is_empty());
         // The only price of a tier has no id, and has become its default type if it has got others since.
         let first_type = || {
@@ -36,10 +36,10 @@ impl PlaceIds {
             Some(tiers.iter().find(|now| now.id == tier)?.default_type()?.1)
         };
         Self {
-            event: showtime.map(|showtime| showtime.event).unwrap_or_default(),
+            event: showtime.map_or_default(|showtime| showtime.event),
             showtime: part.showtime,
             place: place.unwrap_or_default(),
-            ticket_type: own_type.or_else(first_type).map(|found| found.id.clone()).unwrap_or_default(),
+            ticket_type: own_type.or_else(first_type).map_or_default(|found| found.id.clone()),
             tier,
         }
     }
@@ -50,7 +50,7 @@ impl PlaceIds {
     }
 
     pub(super) fn of_ticket(state: &State, order: &Order, ticket: &Ticket) -> Self {
-        order.part_of(ticket).map(|part| Self::new(state, part, ticket.place, ticket.line)).unwrap_or_default()
+        order.part_of(ticket).map_or_default(|part| Self::new(state, part, ticket.place, ticket.line))
     }
 
     /// In the order in which the parts' tickets are issued.

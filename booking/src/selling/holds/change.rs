@@ -104,12 +104,7 @@ pub(crate) fn change(
     hold.check_active()?;
     hold.check_single()?;
     let showtime = state.showtime(showtime).cloned().ok_or(Rejection::NotFound(Resource::Showtime))?;
-    if showtime.details.state == ShowtimeState::Cancelled {
-        return Err(Rejection::NotOnSale { from_ms: None });
-    }
-    if showtime.details.plan != wanted.plan {
-        return Err(Rejection::PlanChanged);
-    }
+    check_showtime(&showtime, wanted)?;
     // Giving places back and changing ticket types stay possible after sales have ended, as ordering does.
     let adds_places = adds_places(&hold.places, wanted);
     let who = wanted.beneficiary.as_deref().copied().unwrap_or_else(|| hold.beneficiary());
@@ -184,6 +179,16 @@ pub(crate) fn change(
         hold.beneficiary = who.stored();
     });
     holds::reply(state, hold.id)
+}
+
+fn check_showtime(showtime: &Showtime, wanted: &PlaceHold) -> Result<(), Rejection> {
+    if showtime.details.state == ShowtimeState::Cancelled {
+        return Err(Rejection::NotOnSale { from_ms: None });
+    }
+    if showtime.details.plan != wanted.plan {
+        return Err(Rejection::PlanChanged);
+    }
+    Ok(())
 }
 
 /// Checks that places are added only while they are on sale to this buyer, and that places from a presale stay only

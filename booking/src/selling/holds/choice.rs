@@ -220,7 +220,7 @@ impl Chooser<'_> {
         let id = self.showtime.id;
         let Some(old) = old else {
             let count = |places| Companions::default().with_places(state, id, places);
-            return count(places).check(state, &self.previous.map(|held| count(held.places)).unwrap_or_default());
+            return count(places).check(state, &self.previous.map_or_default(|held| count(held.places)));
         };
         let before = Companions::of_order(state, old.order);
         // What becomes of the other showtimes depends on the exchange's other holds.
@@ -457,7 +457,7 @@ impl Chooser<'_> {
             if wanted < definition.min_per_order || wanted > definition.max_per_order {
                 let (min, max) = (definition.min_per_order, definition.max_per_order);
                 let violation = if definition.id.is_empty() {
-                    let id = prices.tier(line.tier).map(|tier| tier.id.clone()).unwrap_or_default();
+                    let id = prices.tier(line.tier).map_or_default(|tier| tier.id.clone());
                     Violation::TierQuantity { id, min, max, wanted }
                 } else {
                     Violation::TicketTypeQuantity { id: definition.id.clone(), min, max, wanted }

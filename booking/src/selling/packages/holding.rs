@@ -189,9 +189,7 @@ pub(super) fn price_date(
 fn label(plan: &Plan, place: TicketPlace) -> String {
     match place {
         TicketPlace::Seat(seat) => plan.label(seat),
-        TicketPlace::Area(area) => {
-            plan.areas.get(usize::from(area)).map(|one| one.name.to_string()).unwrap_or_default()
-        }
+        TicketPlace::Area(area) => plan.areas.get(usize::from(area)).map_or_default(|one| one.name.to_string()),
     }
 }
 
@@ -298,7 +296,7 @@ fn prepare(
 }
 
 pub(super) fn expire_due(state: &mut State, cx: &mut Context, package: PackageId) {
-    for showtime in state.package(package).map(|package| package.details.showtimes.clone()).unwrap_or_default() {
+    for showtime in state.package(package).map_or_default(|package| package.details.showtimes.clone()) {
         holds::expire_due(state, cx, showtime);
     }
 }

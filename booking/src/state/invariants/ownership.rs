@@ -46,7 +46,7 @@ impl Ownership {
         }
         let mut broken = Vec::new();
         for owner in owners {
-            let claims = state.record_in_memory(&owner).map(|record| claims(&record)).unwrap_or_default();
+            let claims = state.record_in_memory(&owner).map_or_default(|record| claims(&record));
             broken.extend(claims.iter().filter_map(|claim| self.take(state, owner, *claim)));
             if !claims.is_empty() {
                 self.claims.insert(owner, claims);

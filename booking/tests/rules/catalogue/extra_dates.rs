@@ -65,7 +65,7 @@ fn invited(fixture: &Fixture, id: u128) -> Option<(EntryId, HoldId, Vec<u32>)> {
 }
 
 fn seats(fixture: &Fixture, id: u128) -> Vec<u32> {
-    invited(fixture, id).map(|(.., seats)| seats).unwrap_or_default()
+    invited(fixture, id).map_or_default(|(.., seats)| seats)
 }
 
 fn count_messages(fixture: &Fixture, expected: WaitlistMessageKind) -> usize {

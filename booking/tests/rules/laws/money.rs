@@ -53,8 +53,8 @@ impl Story {
             MoneyAction::WinDispute => self.report_dispute(DisputeState::Won, rng).into_iter().collect(),
             MoneyAction::RepayChargeback => all.into_iter().filter(|id| self.repay_chargeback(*id, rng)).collect(),
             MoneyAction::SellReturn => self.sell_return(rng).into_iter().collect(),
-            MoneyAction::Merge => self.merge().map(|()| all).unwrap_or_default(),
-            MoneyAction::UndoMerge => self.undo_merge().map(|()| all).unwrap_or_default(),
+            MoneyAction::Merge => self.merge().map_or_default(|()| all),
+            MoneyAction::UndoMerge => self.undo_merge().map_or_default(|()| all),
             MoneyAction::CashUp => {
                 self.world.cash_up(&mut self.house);
                 all

@@ -251,13 +251,7 @@ impl Story {
         for id in affected {
             self.bookings.get_mut(&id).unwrap().actions.insert(action);
         }
-        let left: Vec<HoldId> = (0..DATES).flat_map(|date| self.house.state().active_holds(showtime(date))).collect();
-        for id in left {
-            // The first date of a package takes the others with it.
-            if self.house.state().hold(id).is_some_and(|hold| hold.state == HoldState::Active) {
-                self.house.apply(CLERK, ReleaseHold { id, organization: None }).unwrap();
-            }
-        }
+        self.release_holds();
         self.house.lines = None;
         self.check_baskets(
             &before,
@@ -274,6 +268,16 @@ impl Story {
             }
         }
         self.check_limits();
+    }
+
+    fn release_holds(&mut self) {
+        let left: Vec<HoldId> = (0..DATES).flat_map(|date| self.house.state().active_holds(showtime(date))).collect();
+        for id in left {
+            // The first date of a package takes the others with it.
+            if self.house.state().hold(id).is_some_and(|hold| hold.state == HoldState::Active) {
+                self.house.apply(CLERK, ReleaseHold { id, organization: None }).unwrap();
+            }
+        }
     }
 
     fn sell(&mut self, action: Action, rng: &mut Rng) -> Result<OrderId, Rejection> {

@@ -109,7 +109,9 @@ impl World {
         } else {
             i64::from(order.payment.is_at_desk() || matches!(order.payment, Payment::Imported(_))) * order.first_total()
         };
-        by_card + in_cash + self.repaid.get(&order.id).unwrap_or(&0)
+        let differences = order.exchanges().iter().flat_map(|exchange| &exchange.paid.tenders);
+        let added: i64 = differences.filter(|tender| tender.method == Method::Cash).map(|tender| tender.amount).sum();
+        by_card + in_cash + added + self.repaid.get(&order.id).unwrap_or(&0)
             - self.paid_out.get(&order.id).unwrap_or(&0)
             - self.in_disputes(order.id, DisputeState::Lost)
     }

@@ -136,7 +136,7 @@ impl Repository {
             _ if extension(file) == "md" && !file.contains("/src/") => Vec::new(),
             _ if file.starts_with("ui/browser/") => self.scenarios_where(|scenario| scenario.file == file),
             _ if file.starts_with("ui/") => [vec![Check::Step("ui")], self.related_scenarios(file)].concat(),
-            _ => self.crate_of(file).map(|folder| self.tests_for_crate(folder, file)).unwrap_or_default(),
+            _ => self.crate_of(file).map_or_default(|folder| self.tests_for_crate(folder, file)),
         }
     }
 

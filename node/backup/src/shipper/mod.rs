@@ -87,11 +87,11 @@ impl Shipper {
 
     async fn run_jobs(self) {
         tokio::select! {
-            never = Box::pin(self.ship_while_leading()) => match never {},
-            never = Box::pin(self_check::run(&self)) => match never {},
-            never = Box::pin(succession::run(&self)) => match never {},
-            never = Box::pin(lost_sales::run(&self)) => match never {},
-            never = Box::pin(files::recover_lost_segments(&self)) => match never {},
+            never = Box::pin(self.ship_while_leading()) => never,
+            never = Box::pin(self_check::run(&self)) => never,
+            never = Box::pin(succession::run(&self)) => never,
+            never = Box::pin(lost_sales::run(&self)) => never,
+            never = Box::pin(files::recover_lost_segments(&self)) => never,
         }
     }
 
@@ -158,7 +158,7 @@ impl Shipper {
                         self.status.reset();
                     }
                 }
-                never = Box::pin(self.ship(&settings)) => match never {},
+                never = Box::pin(self.ship(&settings)) => never,
             }
         }
     }
@@ -168,7 +168,7 @@ impl Shipper {
             if let Some((repository, position)) = self.status.record(Job::Log, Box::pin(self.connect(settings)).await) {
                 let is_on_data_disk = crate::shares_file_system(&settings.target, &self.scratch).await;
                 self.status.lock().is_on_data_disk = is_on_data_disk;
-                return Box::pin(session::run(self, &repository, position, settings.keep_days)).await;
+                Box::pin(session::run(self, &repository, position, settings.keep_days)).await;
             }
             tokio::time::sleep(self.intervals.ship).await;
         }

@@ -124,7 +124,7 @@ impl Session<'_> {
             let at_ms = stamp_ms.map_or(now_ms, |stamp_ms| stamp_ms.saturating_add_signed(offset_ms));
             let bytes: usize = entries.iter().map(|entry| entry.body.len()).sum();
             let segment = LogSegment { last, first, chain: self.chain().start, at_ms };
-            let content = LogSegmentContent { entries, digest: Some(digest).filter(|_| last == applied) };
+            let content = LogSegmentContent { entries, digest: (last == applied).then_some(digest) };
             self.repository.put_log_segment(&self.history, segment, content).await?;
             self.chain().log_bytes_since += bytes as u64;
             *shipped = last;

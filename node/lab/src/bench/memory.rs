@@ -29,7 +29,7 @@ pub(super) async fn run(target: &Target, cluster: &mut LocalCluster, output: Out
     let filled = start.elapsed();
     let first = showtimes.first().context("no showtime")?;
     let availability = rest.get(&format!("/api/v1/showtimes/{first}/availability")).await?;
-    let free = availability.get("places").map(|p| text(p, "free")).unwrap_or_default();
+    let free = availability.get("places").map_or_default(|p| text(p, "free"));
     output.print_line("waiting until the state is on disk …");
     tokio::time::sleep(FLUSH_WAIT).await;
     let full: Vec<u64> = target.pids.iter().map(|pid| resident_bytes(*pid)).collect();

@@ -308,7 +308,7 @@ fn format_results(phases: &[PhaseStats], value: &Value) -> String {
         .map(|stats| {
             let (v, accepted, refused) =
                 (stats.to_json(), Latency::from_histogram(&stats.accepted), Latency::from_histogram(&stats.refused));
-            let n = |name: &str| v.get(name).map(ToString::to_string).unwrap_or_default();
+            let n = |name: &str| v.get(name).map_or_default(ToString::to_string);
             vec![
                 stats.name.to_owned(),
                 n("offered_per_s"),

@@ -51,7 +51,7 @@ pub(super) async fn check(
     for (i, showtime) in showtimes.iter().enumerate().take(last) {
         let orders = rest.list(&format!("/api/v1/orders?showtime={showtime}&consistency=linearizable")).await?;
         let seats = rest.get(&format!("/api/v1/showtimes/{showtime}/seats?consistency=linearizable")).await?;
-        let acknowledged = by_showtime.get(&i).map(Vec::as_slice).unwrap_or_default();
+        let acknowledged = by_showtime.get(&i).map_or_default(Vec::as_slice);
         compare(&mut report, acknowledged, &orders, &text(&seats, "states"));
     }
     Ok(report)

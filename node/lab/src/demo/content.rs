@@ -192,7 +192,7 @@ pub(super) fn programme() -> anyhow::Result<Programme> {
 
 /// The name of the organization that the cluster is initialized with.
 pub(super) fn first_organization() -> anyhow::Result<String> {
-    Ok(programme()?.organization.into_iter().next().map(|o| o.name).unwrap_or_default())
+    Ok(programme()?.organization.into_iter().next().map_or_default(|o| o.name))
 }
 
 /// The embedded plan with this name from `deploy/plans`.

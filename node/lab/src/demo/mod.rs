@@ -256,7 +256,7 @@ fn print_summary(
     });
     output.result(&value, || {
         let pid = |pid: Option<u32>| pid.map_or_else(String::new, |pid| pid.to_string());
-        let first = cluster.nodes.first().map(url).unwrap_or_default();
+        let first = cluster.nodes.first().map_or_default(url);
         let usher = format!("{} --key {key} --server {first}", shell_program());
         let mut lines = vec![String::new()];
         lines.extend(cluster.nodes.iter().map(|n| format!("node {}   {}   pid {}", n.number, url(n), pid(n.pid()))));

@@ -207,7 +207,7 @@ impl ProviderState {
         let Some(order) = &filter.order else {
             return Some(page(self.intents.iter().skip(from).filter(matches_filter), limit));
         };
-        let indexes = self.intents_by_order.get(order).map(Vec::as_slice).unwrap_or_default();
+        let indexes = self.intents_by_order.get(order).map_or_default(Vec::as_slice);
         let items = indexes.iter().filter(|index| **index >= from).filter_map(|index| self.intents.get(*index));
         Some(page(items.filter(matches_filter), limit))
     }
@@ -222,7 +222,7 @@ impl ProviderState {
         let Some(intent) = intent else {
             return Some(page(self.refunds.iter().skip(from), limit));
         };
-        let indexes = self.refunds_by_intent.get(intent).map(Vec::as_slice).unwrap_or_default();
+        let indexes = self.refunds_by_intent.get(intent).map_or_default(Vec::as_slice);
         let items = indexes.iter().filter(|index| **index >= from).filter_map(|index| self.refunds.get(*index));
         Some(page(items, limit))
     }

@@ -134,7 +134,7 @@ pub(super) async fn run(command: BackupCommand, globals: &Globals) -> anyhow::Re
             });
             let saved = rest.put(SETTINGS, &body).await?;
             let is_versioned = saved.get("keeps_deleted_objects") == Some(&Value::Bool(true));
-            let on_data_disk = disk_warning(&saved).map(|warning| format!("\n\n{warning}")).unwrap_or_default();
+            let on_data_disk = disk_warning(&saved).map_or_default(|warning| format!("\n\n{warning}"));
             let warning = if is_versioned { VERSIONED_BUCKET } else { &on_data_disk };
             output.result(&saved, || {
                 format!(

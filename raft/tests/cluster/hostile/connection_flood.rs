@@ -23,7 +23,7 @@ fn every(ms: u64) -> Interval {
 /// Opens a few hundred connections a second, for ever. Most stay silent, and every third sends part of a hello.
 async fn flood(address: SocketAddr, hello: &[u8]) {
     let (mut waiting, mut interval) = (VecDeque::new(), every(3));
-    for n in 0_usize.. {
+    for n in 0..usize::MAX {
         let mut stream = TcpStream::connect(address).await.unwrap();
         if n.is_multiple_of(3) {
             // The node may already have evicted the connection.

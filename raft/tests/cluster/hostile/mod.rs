@@ -330,8 +330,8 @@ async fn replayed_session_is_refused() {
     assert!(recorded.iter().any(|(_, sent)| sent.len() > 1_000), "sessions with frames were recorded");
     for (_, sent) in recorded.iter().filter(|(_, sent)| sent.len() >= HELLO_BYTES) {
         // Replay the session to its original recipient and to the other nodes.
-        for to in 0..3 {
-            let mut stream = TcpStream::connect(cluster.addresses[to]).await.unwrap();
+        for address in &cluster.addresses {
+            let mut stream = TcpStream::connect(address).await.unwrap();
             let (hello, rest) = sent.split_at(HELLO_BYTES);
             stream.write_all(hello).await.unwrap();
             let mut welcome = [0; 107];

@@ -1,8 +1,6 @@
 //! Shows that the simulation's checks can fail. Each defect in `patches/` is injected into a copy of the product's
 //! code, and must be found within a limited number of seeds.
 
-#![expect(clippy::unwrap_used, reason = "tests may panic")]
-
 use std::process::{Command, Stdio};
 use std::time::Duration;
 

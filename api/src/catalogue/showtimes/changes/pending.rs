@@ -79,7 +79,7 @@ pub(super) fn of_organization(app: &App, organization: OrganizationId) -> BTreeM
         change.showtimes.push(PendingShowtimeJson {
             id: showtime.id,
             event: showtime.event,
-            title: state.event(showtime.event).map(|event| event.details.title.to_string()).unwrap_or_default(),
+            title: state.event(showtime.event).map_or_default(|event| event.details.title.to_string()),
             starts_at: Time(showtime.details.starts_at_ms),
             zone: showtime.details.zone.to_string(),
             new_state: ShowtimeStateJson::from_state(pending.state),

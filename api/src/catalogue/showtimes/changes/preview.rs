@@ -136,7 +136,7 @@ struct EmailJson {
 
 fn title(state: &State, id: ShowtimeId) -> String {
     let event = state.showtime(id).and_then(|showtime| state.event(showtime.event));
-    event.map(|event| event.details.title.to_string()).unwrap_or_default()
+    event.map_or_default(|event| event.details.title.to_string())
 }
 
 fn row_json(state: &State, row: &Row) -> RowJson {

@@ -157,7 +157,7 @@ fn customer_fields(state: &State, own: Option<CustomerId>, details: &CustomerDet
 
 /// Access needs may be about health, so they are not copied.
 fn customer_values(state: &State, id: Option<CustomerId>, new: &CustomerDetails) -> Vec<FieldChange> {
-    let old = id.and_then(|id| state.customer(id)).map(|old| old.details.clone()).unwrap_or_default();
+    let old = id.and_then(|id| state.customer(id)).map_or_default(|old| old.details.clone());
     let pairs = customer_fields(state, id, &old).into_iter().zip(customer_fields(state, id, new));
     let changed = pairs.filter(|(before, after)| before != after).map(|((field, before), (_, after))| {
         let value = |value: &str| text(value).filter(|_| !matches!(field, "accessibility" | "institution"));

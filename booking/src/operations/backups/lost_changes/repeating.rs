@@ -60,12 +60,9 @@ impl State {
 
 impl ChangeCustomer {
     pub(crate) fn loss_for_staff(&self, state: &State) -> Loss {
-        match &self.change {
-            CustomerChange::Edit { details, .. } if state.loses_address(self.id, details) => {
-                Loss::Repeated(LossTopic::Customers)
-            }
-            _ => Loss::Listed(LossTopic::Customers),
-        }
+        let takes_address =
+            matches!(&self.change, CustomerChange::Edit { details, .. } if state.loses_address(self.id, details));
+        if takes_address { Loss::Repeated(LossTopic::Customers) } else { Loss::Listed(LossTopic::Customers) }
     }
 
     /// Customers themselves change nothing but their consent.

@@ -45,7 +45,7 @@ impl SeatRight {
     /// Its season tickets of the season before: those that go on, and those that have ended.
     fn party(&self, state: &State) -> (Vec<Arc<SeasonTicket>>, Vec<Arc<SeasonTicket>>) {
         let Origin::Season(first) = self.origin else { return Default::default() };
-        let party = state.season_ticket(first).map(|first| state.party_of(first)).unwrap_or_default();
+        let party = state.season_ticket(first).map_or_default(|first| state.party_of(first));
         party.into_iter().cloned().partition(|one| one.state == SeasonTicketState::Active)
     }
 

@@ -168,7 +168,7 @@ pub(super) fn order_on_invoice(
     // The invoice asks for what the ledger has as unpaid.
     order_postings::post_order(state, cx, order, None);
     let customer = right.customer.and_then(|id| state.customer(id));
-    let address = customer.map(|customer| customer.details.profile.postal_address.clone()).unwrap_or_default();
+    let address = customer.map_or_default(|customer| customer.details.profile.postal_address.clone());
     let buyer = Party { name, address, tax_id: Box::default(), country: Added(None) };
     let (language, purchase_order, exemption_reason) = Default::default();
     // An invoice that lacks a detail is left to staff, whose list of rights shows it.

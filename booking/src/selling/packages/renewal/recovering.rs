@@ -128,6 +128,6 @@ pub(crate) fn release_for(state: &mut State, cx: &mut Context, order: &Order) {
 impl SeatRight {
     /// What is blocked for it at a showtime. Once it is kept, that is a date which it was renewed without.
     pub fn blocked_on(&self, state: &State, showtime: ShowtimeId) -> Vec<TicketPlace> {
-        state.block(self.block_id(showtime)).map(|block| places_of(block)).unwrap_or_default()
+        state.block(self.block_id(showtime)).map_or_default(|block| places_of(block))
     }
 }

@@ -283,7 +283,7 @@ impl SeatRight {
             *self.agreed = *self.season_price;
             return;
         };
-        let party = state.season_ticket(first).map(|first| state.party_of(first)).unwrap_or_default();
+        let party = state.season_ticket(first).map_or_default(|first| state.party_of(first));
         let price = |one: &Arc<SeasonTicket>| {
             one.price.or_else(|| Some(state.order_in_memory(one.order)?.price_of(one.seat.id)))
         };
@@ -398,7 +398,7 @@ impl SeatRight {
 
     pub(super) fn release(&self, state: &mut State, cx: &mut Context) {
         self.end_hold(state, cx);
-        for showtime in state.package(self.package).map(|one| one.details.showtimes.clone()).unwrap_or_default() {
+        for showtime in state.package(self.package).map_or_default(|one| one.details.showtimes.clone()) {
             blocks::remove(state, cx, self.block_id(showtime));
         }
     }

@@ -160,7 +160,7 @@ impl Story {
 
     fn use_post(&mut self, right: &SeatRight) -> Option<&'static str> {
         match self.rng.index(4) {
-            0 => Some("posted").filter(|_| !self.theatre.post_letters().is_empty()),
+            0 => (!self.theatre.post_letters().is_empty()).then_some("posted"),
             1 => (right.is_untold() && self.theatre.ring(right.id)).then_some("rung"),
             _ => {
                 self.theatre.post.is_down = self.rng.one_in(3);
@@ -171,7 +171,7 @@ impl Story {
 
     fn swap(&mut self) -> Option<&'static str> {
         let terms = self.theatre.state().renewal(package(self.theatre.season))?.terms?;
-        let before = Some(self.theatre.rights()).filter(|_| terms.answer_by_ms <= self.theatre.now_ms())?;
+        let before = (terms.answer_by_ms <= self.theatre.now_ms()).then(|| self.theatre.rights())?;
         let has_moved = self.theatre.run_swaps().iter().any(Result::is_ok);
         for old in before.iter().filter(|old| !matches!(old.state, RightState::Waiting(_))) {
             let new = self.theatre.state().seat_right(old.id).unwrap();
@@ -274,6 +274,18 @@ impl Story {
         }
     }
 
+    /// A date that was cancelled at the rollover may go ahead with too few seats left in the party's tier.
+    fn is_crowded_out(&self, right: &SeatRight, nth: usize) -> bool {
+        let seats = self.theatre.seats(right);
+        let is_usable = |seat: &u32| {
+            seats.iter().any(|own| price(*own) == price(*seat))
+                && self.theatre.on_each_date(*seat)[nth] == PlaceState::Free
+        };
+        nth == 1
+            && right.blocked_on(self.theatre.state(), date(self.theatre.season, nth)).is_empty()
+            && (0..SEATS).filter(is_usable).count() < seats.len()
+    }
+
     /// The places that each undecided right has on each date.
     fn claims(&self) -> BTreeMap<RightId, Vec<(usize, u32)>> {
         let (theatre, state) = (&self.theatre, self.theatre.state());
@@ -286,6 +298,7 @@ impl Story {
             let substitutes = offers.of(right).unwrap().substitutes;
             let on = |nth: usize| match substitutes.iter().find(|(id, _)| *id == date(theatre.season, nth)) {
                 Some((_, places)) => places.iter().copied().map(seat_of).collect(),
+                None if self.is_crowded_out(right, nth) => Vec::new(),
                 None => theatre.seats(right),
             };
             (right.id, (0..DATES).flat_map(|nth| on(nth).into_iter().map(move |seat| (nth, seat))).collect())

@@ -153,7 +153,7 @@ impl House<'_> {
     async fn kill_leader(&mut self, since: &BTreeMap<u32, CpuSample>) -> anyhow::Result<(f64, u64)> {
         let leader = self.cluster.leader(&self.target.key).await.context("no leader to kill")?;
         let node = self.cluster.nodes.get_mut(leader).context("no such node")?;
-        let used = node.pid().map(|pid| usage(pid, since)).unwrap_or_default();
+        let used = node.pid().map_or_default(|pid| usage(pid, since));
         node.kill();
         Ok(used)
     }
