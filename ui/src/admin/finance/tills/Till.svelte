@@ -19,7 +19,7 @@
   import Others from './Others.svelte';
   import Postings from './TillPostingTable.svelte';
   import Running from './Running.svelte';
-  import type { Till } from './till';
+  import type { Drawer, Till } from './till';
   import { word } from 'texts:admin-till';
 
   let { id }: { id: string } = $props();
@@ -27,13 +27,13 @@
 
   // While cashing up, the figures must not change under the clerk's hands. The server refuses to close if they are out of date.
   const tills = Query.of(read, { everyMs: REFRESH_MS, isPaused: (): boolean => cashingUp || till?.state === 'closed' });
-  const { till, steps, open = [] } = $derived(tills.value ?? {});
+  const { till, steps, drawers = [], open = [] } = $derived(tills.value ?? {});
   const { problem, reload: load } = $derived(tills);
 
   const closed = new Paged((query) => given(client.GET('/api/v1/tills', { params: { query: { ...query, state: 'closed' } } })));
   const cashingUp = $derived(may('sell') && till?.state === 'open' && new URLSearchParams(here.query).has('close'));
 
-  async function read(): Promise<{ till?: Till; steps?: Schemas['CurrentTill']['cash_steps']; open?: Till[] }> {
+  async function read(): Promise<{ till?: Till; steps?: Schemas['CurrentTill']['cash_steps']; drawers?: Drawer[]; open?: Till[] }> {
     if (id) return { till: await given(client.GET('/api/v1/tills/{till}', { params: { path: { till: id } } })) };
     if (!may('sell')) {
       go('/admin/closings', true);
@@ -43,7 +43,7 @@
       given(client.GET('/api/v1/tills/current')),
       every((query) => given(client.GET('/api/v1/tills', { params: { query: { ...query, state: 'open' } } }))),
     ]);
-    return { till: current.till ?? undefined, steps: current.cash_steps, open: all };
+    return { till: current.till ?? undefined, steps: current.cash_steps, drawers: current.drawers, open: all };
   }
   function show(changed: Till): void {
     tills.set({ ...tills.value, till: changed });
@@ -67,7 +67,7 @@
   <Head title={word('till')} />
   <p>{word('till.removed')} {#if may('manage')}<a href="/admin/register">{tell('nav.register')}</a>{/if}</p>
 {:else if steps && (closed.items || closed.problem)}
-  <Opening {steps} {open} closed={closed.items ?? []} onopened={show} notice={refusal} />
+  <Opening {steps} {drawers} {open} closed={closed.items ?? []} onopened={show} notice={refusal} />
 {:else}
   <Head title={word('till')} />
   {@render refusal()}

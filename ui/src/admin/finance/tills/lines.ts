@@ -36,7 +36,7 @@ export function methodLines(till: Till): Line[] {
       const paid = net(one) + (one.method === 'gift' ? till.gifts_sold : 0);
       return paid || one.received ? { name: methodName(one.method), value: amount(paid) } : [];
     }),
-    ...(till.gifts_sold ? [{ name: word('till.gifts'), value: amount(-till.gifts_sold) }] : []),
+    ...(till.gifts_sold ? [{ name: word(till.gifts_sold > 0 ? 'till.gifts' : 'till.gifts.voided'), value: amount(-till.gifts_sold) }] : []),
     { name: word('till.takings'), value: amount(takings(till)), total: true },
     ...(till.donations ? [{ name: word('till.donations'), value: amount(till.donations) }] : []),
     ...(till.rounding ? [{ name: word('till.rounded'), value: amount(till.rounding) }] : []),

@@ -31,5 +31,5 @@ test('takings are net of refunds', () => {
 
 test('a desk that is in use is not suggested', () => {
   expect(suggested([{ desk: 'Foyer' }, { desk: 'Bar' }], [{ desk: 'Foyer' }])).toEqual({ desk: 'Bar' });
-  expect(suggested([{ desk: 'Foyer' }], [{ desk: 'Foyer' }])).toBeUndefined();
+  expect(suggested([{ desk: 'Foyer' }], [{ desk: 'foyer' }])).toBeUndefined();
 });

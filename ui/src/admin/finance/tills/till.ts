@@ -3,6 +3,7 @@ import type { Schemas } from '$lib/api/client';
 import { amountOf } from '$admin/kit/money/amounts';
 
 export type Till = Schemas['Till'];
+export type Drawer = Schemas['Drawer'];
 export type Closing = NonNullable<Till['closing']>;
 
 const UNUSED = { received: 0, received_count: 0, paid_out: 0, paid_out_count: 0 };
@@ -12,8 +13,12 @@ export const net = ({ received, paid_out }: { received: number; paid_out: number
 export const takings = (till: Pick<Till, 'methods'>): number => till.methods.reduce((sum, one) => sum + net(one), 0);
 export const cardDifference = (till: Pick<Till, 'methods'>, terminal: number): number => terminal - net(byMethod(till, 'card'));
 
+/** The server ignores the case of ASCII letters only. */
+const deskKey = (name: string): string => name.trim().replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+export const atDesk = <T extends { desk: string }>(all: T[], desk: string): T[] => all.filter((one) => deskKey(one.desk) === deskKey(desk));
+
 /** The newest closed session at a desk that nobody is using. Both lists are newest first. */
-export const suggested = <T extends { desk: string }>(closed: T[], open: T[]): T | undefined => closed.find(({ desk }) => !open.some((one) => one.desk === desk));
+export const suggested = <T extends { desk: string }>(closed: T[], open: T[]): T | undefined => closed.find(({ desk }) => !atDesk(open, desk).length);
 
 /** The fields of the second step of closing, as they were typed. */
 export type Entered = { reason: string; terminal: string; cardReason?: string; stays: string };
