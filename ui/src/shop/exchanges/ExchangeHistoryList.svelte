@@ -1,4 +1,4 @@
-<!-- The exchanges of an order, each with what was paid or returned for it. -->
+<!-- The exchanges of an order and the tickets that were added to it, each with what was paid or returned for it. -->
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { day, dayAndTime, money } from '$lib/i18n/format';
@@ -19,14 +19,14 @@
   }
 </script>
 
-<h2 class="rule">{t('change.history')}</h2>
+<h2 class="rule">{t(order.exchanges?.every(({ tickets }) => tickets.length) ? 'change.history' : 'change.history.all')}</h2>
 <ul class="plain stack small" data-exchanges>
   {#each order.exchanges ?? [] as { id, at, tickets, new_tickets, difference } (id)}
     {@const [before, after] = [summary(tickets), summary(new_tickets)]}
     <li>
       <strong>{day(at, zone)}</strong><br />
-      {#if before !== after}<span class="dim">{t('change.was')} <Exact text={before} /></span><br />{/if}
-      {t(before === after ? 'change.retyped' : 'change.now')}
+      {#if before && before !== after}<span class="dim">{t('change.was')} <Exact text={before} /></span><br />{/if}
+      {t(!before ? 'change.added' : before === after ? 'change.retyped' : 'change.now')}
       <Exact text={after} />
       {#if difference.amount}
         <br /><Filled

@@ -204,7 +204,8 @@ export class OpenOrder {
 
   /** Shows the order as a change has left it. */
   async show(order: Order): Promise<void> {
-    if (!this.ticketId && (order.exchange_payment ?? order.tickets.some((one) => one.exchanged ?? one.resale)))
+    const hasChanged = !!order.exchanges?.length || order.tickets.some((one) => one.exchanged ?? one.resale);
+    if (!this.ticketId && (order.exchange_payment ?? hasChanged))
       this.changes ??= await import('$shop/exchanges/order-page-parts').catch(() => undefined);
     if (needsPayingParts(order))
       this.paying ??= await import('$shop/payments/order').catch((error: unknown) => {

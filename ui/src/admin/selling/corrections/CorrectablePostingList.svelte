@@ -11,10 +11,12 @@
   import { may } from '$admin/shared/session/session.svelte';
   import { t } from 'texts:admin-corrections';
 
-  type Props = { postings: readonly Posting[]; balance?: number; oncorrected: () => void };
-  let { postings, balance, oncorrected }: Props = $props();
+  /** `addedAt` has the times when tickets were added to the order, which is posted as an exchange. */
+  type Props = { postings: readonly Posting[]; balance?: number; addedAt?: string[]; oncorrected: () => void };
+  let { postings, balance, addedAt = [], oncorrected }: Props = $props();
   let correcting: Posting | undefined = $state.raw();
   const signature = (at: string, name: string | null | undefined) => (name ? `${dateTime(at)}, ${name}` : dateTime(at));
+  const nameOf = ({ kind, at }: Posting) => t(`correct.kind.${kind === 'exchange' && addedAt.includes(at) ? 'added' : kind}`);
 
   function corrected(): void {
     correcting = undefined;
@@ -38,7 +40,7 @@
         </div>
       {/each}
       <div>
-        <span class="dim small">{t(`correct.kind.${posting.kind}`)} · {signature(posting.at, posting.by_name)}</span>
+        <span class="dim small">{nameOf(posting)} · {signature(posting.at, posting.by_name)}</span>
         {#if (may('sell') || may('bank')) && mistakesOf(posting, recordsOnlyTransfers()).length}
           <button class="button quiet" type="button" onclick={() => (correcting = posting)}>{t('correct')}</button>
         {/if}
@@ -54,7 +56,7 @@
   {/each}
 </ul>
 {#if correcting}
-  <PostingCorrectDialog posting={correcting} {balance} ondone={corrected} onno={() => (correcting = undefined)} />
+  <PostingCorrectDialog posting={correcting} name={nameOf(correcting)} {balance} ondone={corrected} onno={() => (correcting = undefined)} />
 {/if}
 
 <style>

@@ -17,8 +17,8 @@
   import { t } from 'texts:admin-corrections';
 
   /** `balance` is what the buyer owes on the posting's order; it is negative if a refund is to be paid out. */
-  type Props = { posting: Posting; balance?: number | undefined; ondone: () => void; onno: () => void };
-  let { posting, balance, ondone, onno }: Props = $props();
+  type Props = { posting: Posting; name: string; balance?: number | undefined; ondone: () => void; onno: () => void };
+  let { posting, name, balance, ondone, onno }: Props = $props();
   const { kind, currency, tenders: before, changeable_amount: changeable } = untrack(() => posting);
   const till = new OwnTill();
   const [format, signed] = [amountIn(currency), signedIn(currency)];
@@ -71,9 +71,9 @@
   }
 </script>
 
-{#snippet change(name: string, from: string, to: string)}
+{#snippet change(label: string, from: string, to: string)}
   <div>
-    <dt>{name}</dt>
+    <dt>{label}</dt>
     <dd><span class="dim"><Exact text={from} /></span> → <strong><Exact text={to} /></strong></dd>
   </div>
 {/snippet}
@@ -121,7 +121,7 @@
   {#if isComplete}
     <strong>{t('correct.effect')}</strong>
     <dl data-effect>
-      {@render change(t(`correct.kind.${kind}`), describe(replaced), describe(after))}
+      {@render change(name, describe(replaced), describe(after))}
       {#if balance !== undefined && owedMore}
         {@render change(t('correct.balance'), describeBalance(balance), describeBalance(balance + owedMore))}
       {/if}

@@ -1,4 +1,4 @@
-<!-- The buttons that exchange an order's ticked tickets, with their dialogs. -->
+<!-- The buttons that add tickets to an order or exchange the ticked ones, with their dialogs. -->
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { problemOf } from '$lib/api/problem';
@@ -12,22 +12,27 @@
   import { type OrderPage, Task } from './ticket-action.svelte';
   import { t } from 'texts:admin-exchange';
 
-  type Props = { order: Schemas['Order']; picked: Ticket[]; bands: Bands; page: OrderPage };
-  let { order, picked, bands, page }: Props = $props();
+  /** `upcoming` are the tickets that further ones can join. */
+  type Props = { order: Schemas['Order']; picked: Ticket[]; upcoming: Ticket[]; bands: Bands; page: OrderPage };
+  let { order, picked, upcoming, bands, page }: Props = $props();
   const task = new Task(() => page);
   const isDisabled = $derived(!picked.length || picked.some(isOnResale));
   const hasTypes = (ticket: Ticket) => typesFor(bands, ticket).length > 1;
 
   function ondone({ order: now, prints, change }: Exchanged): void {
+    const words = task.kind === 'add' ? 'swap.add' : 'swap';
     task.finish(
       now,
-      change ? t('swap.done.change', { amount: money({ ...now.total, amount: change }) }) : t('swap.done'),
+      change ? t(`${words}.done.change`, { amount: money({ ...now.total, amount: change }) }) : t(`${words}.done`),
     );
     if (prints)
       printTickets(now, now.exchanges?.at(-1)?.new_tickets).catch((error) => page.onproblem(problemOf(error)));
   }
 </script>
 
+{#if upcoming.length}
+  <button class="button" type="button" onclick={() => task.open('add', order.id, [])}>{t('swap.add.do')}…</button>
+{/if}
 <button class="button" type="button" disabled={isDisabled} onclick={() => task.open('exchange', order.id, picked)}>
   {t('swap.open')}
 </button>
@@ -42,7 +47,9 @@
   </button>
 {/if}
 
-{#if task.kind === 'exchange'}
+{#if task.kind === 'add'}
+  <TicketExchangeDialog {order} tickets={upcoming} isAddition {bands} {ondone} onclose={task.close} />
+{:else if task.kind === 'exchange'}
   {@const fee = feeFor(task.tickets, (id) => task.options.find((one) => one.id === id)?.exchange?.fee.amount)}
   <TicketExchangeDialog {order} tickets={task.tickets} {bands} {fee} {ondone} onclose={task.close} />
 {:else if task.kind === 'type'}

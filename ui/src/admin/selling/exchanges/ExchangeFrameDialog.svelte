@@ -20,11 +20,13 @@
     fee?: number;
     warning?: string;
     isWide?: boolean;
+    /** Whether tickets are only added. */
+    isAddition?: boolean;
     children: Snippet;
     ondone: (exchanged: Exchanged) => void;
     onclose: () => void;
   };
-  let { order, title, change, fee = 0, warning, isWide, children, ondone, onclose }: Props = $props();
+  let { order, title, change, fee = 0, warning, isWide, isAddition = false, children, ondone, onclose }: Props = $props();
   let settlement = $state(
     new Settlement(
       untrack(() => order),
@@ -35,6 +37,12 @@
   let prints = $state(printer().afterSale);
   const { problem, isBusy, isCurrent, amount } = $derived(settlement);
   const isOverLimit = $derived(['too-many-for-buyer', 'too-many-places'].includes(problem?.code ?? ''));
+  const words = $derived(isAddition ? 'swap.add' : 'swap');
+  const action = $derived.by(() => {
+    if (!isCurrent || !amount || settlement.isOnInvoice) return t(`${words}.do`);
+    if (amount > 0) return t(`${words}.do.take`);
+    return t(settlement.paysOutLater && settlement.preview?.returned?.to_pay_out.amount ? 'swap.do.later' : 'swap.do.return');
+  });
 
   onMount(() => {
     const isComplimentary = order.payments[0]?.kind === 'comp';
@@ -65,8 +73,8 @@
   <div class="columns" inert={isBusy}>
     {@render children()}
     <form id="exchange" class="stack" onsubmit={confirm}>
-      <h3>{t('swap.difference')}</h3>
-      <ExchangeSettlementFields bind:settlement />
+      <h3>{t(`${words}.difference`)}</h3>
+      <ExchangeSettlementFields bind:settlement {isAddition} />
       <label class="check"><input type="checkbox" bind:checked={prints} />{t('swap.print')}</label>
     </form>
   </div>
@@ -79,18 +87,12 @@
         <input type="checkbox" bind:checked={settlement.isBeyondLimit} />{t('swap.beyond')}
       </label>
     {/if}
-    <p class={warning ? 'note warn' : 'small dim'} role="status">{warning || t('swap.safe')}</p>
+    <p class={warning ? 'note warn' : 'small dim'} role="status">{warning || t(`${words}.safe`)}</p>
     <button class="button" type="button" disabled={isBusy} onclick={() => dialog.close()}>{t('confirm.no')}</button>
     <button class="button main" form="exchange" disabled={!settlement.isReady}>
       <span>
         <Filled
-          text={t(
-            !isCurrent || !amount || settlement.isOnInvoice
-              ? 'swap.do'
-              : amount > 0
-                ? 'swap.do.take'
-                : 'swap.do.return',
-          )}
+          text={action}
           amount={money({ ...order.total, amount: Math.abs(amount) })}
         />
       </span>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import '$domain/seat-map/seats.css';
+  import type { Schemas } from '$lib/api/client';
   import { cluster, minutes } from '$lib/api/clock';
   import { money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
@@ -15,10 +16,12 @@
   import { LiveHouse } from '$admin/shared/showtimes/live-house.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import type { NewHold } from './new-hold.svelte';
-  import { nextType, type Seat } from './places';
+  import { nextType, oneMore, type Seat } from './places';
   import { t } from 'texts:admin-desk+admin-exchange';
 
-  let { target = $bindable(), oldTypes }: { target: NewHold; oldTypes: string[] } = $props();
+  /** With `like`, one more place like those tickets is proposed. */
+  type Props = { target: NewHold; oldTypes: string[]; like?: Schemas['Ticket'][] | undefined };
+  let { target = $bindable(), oldTypes, like }: Props = $props();
   const live = new LiveHouse(untrack(() => target.showtime));
   const COLOURS = 5;
   const shows = () => true;
@@ -45,6 +48,11 @@
     untrack(tick);
     const timer = setInterval(tick, 500);
     return () => clearInterval(timer);
+  });
+
+  const isKnown = $derived(live.version > 0);
+  $effect(() => {
+    if (house && isKnown) untrack(() => like && target.isProposal && target.propose(oneMore(house, like)));
   });
 
   // The canvas only redraws seats that it is told about.

@@ -11,7 +11,7 @@
   import type { Settlement } from './settlement.svelte';
   import { t } from 'texts:admin-exchange';
 
-  let { settlement = $bindable() }: { settlement: Settlement } = $props();
+  let { settlement = $bindable(), isAddition }: { settlement: Settlement; isAddition: boolean } = $props();
   const { preview, payment, amount, isCurrent } = $derived(settlement);
   const { currency } = $derived(settlement.order.total);
   const { customer } = $derived(settlement.order);
@@ -31,6 +31,7 @@
         <span>{reduction.name}</span><span class="num"><Exact text={isCurrent ? reduction.amount : '–'} /></span>
       </p>
     {/each}
+    {#if !isAddition}
     {@render line(t('swap.old_value'), -preview.old_value.amount)}
     {#if preview.kept.amount}{@render line(t('swap.kept'), preview.kept.amount)}{/if}
     <label class="line">
@@ -46,9 +47,10 @@
       />
     </label>
     {#if settlement.feeAmount === undefined}<p class="line small bad" role="alert">{t('swap.fee.wrong')}</p>{/if}
+{/if}
     {#if settlement.waivesDifference || preview.new_value.amount > preview.old_value.amount}
       <label class="check">
-        <input type="checkbox" bind:checked={settlement.waivesDifference} />{t('swap.waive')}
+        <input type="checkbox" bind:checked={settlement.waivesDifference} />{t(isAddition ? 'swap.add.waive' : 'swap.waive')}
       </label>
     {/if}
   </div>
@@ -90,7 +92,7 @@
     <p class="small"><TillNote till={settlement.till} {currency} /></p>
   {/if}
   <RefundReasonField justification={settlement.justification} isPayout />
-{:else}<p class="dim">{t('swap.difference.hint')}</p>{/if}
+{:else}<p class="dim">{t(isAddition ? 'swap.add.hint' : 'swap.difference.hint')}</p>{/if}
 
 <style>
   .line {

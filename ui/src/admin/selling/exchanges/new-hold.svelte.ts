@@ -26,7 +26,7 @@ export class NewHold {
     readonly showtime: string,
     proposal: Schemas['HoldBody'] | undefined,
     private readonly oldCount: number,
-    private readonly replaces?: Schemas['ReplacedTickets'],
+    private readonly terms?: Pick<Schemas['HoldBody'], 'replaces' | 'customer'>,
   ) {
     this.#body = proposal;
     this.update();
@@ -37,6 +37,11 @@ export class NewHold {
     this.isProposal = false;
     this.#body = countOf(places) ? holdBody(places) : undefined;
     this.update();
+  }
+
+  propose(places: Places): void {
+    this.pick(places);
+    this.isProposal = true;
   }
 
   release(): void {
@@ -86,7 +91,7 @@ export class NewHold {
       if (params) await given(client.DELETE('/api/v1/holds/{hold}', { params }));
       return undefined;
     }
-    const body = { ...this.#body, overrides, replaces: this.replaces };
+    const body = { ...this.#body, ...this.terms, overrides };
     if (params) return given(client.PATCH('/api/v1/holds/{hold}', { params, body }));
     return given(
       client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: this.showtime } }, body }),

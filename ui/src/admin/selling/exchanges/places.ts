@@ -1,5 +1,6 @@
-// The places that a clerk picks in exchange for tickets.
+// The places that a clerk picks in exchange for tickets, or in addition to them.
 import type { Schemas } from '$lib/api/client';
+import { COMPANION, type House, WHEELCHAIR } from '$domain/seat-map/house';
 import type { TicketType } from '$domain/seat-map/tiers';
 
 export type Seat = { id: string; label: string; tier: string; ticket_type?: string | null };
@@ -13,12 +14,34 @@ export const holdBody = ({ seats, areas }: Places): Schemas['HoldBody'] => ({
   areas: areas.flatMap(({ area, quantity, ticket_type }) => (quantity ? { area, quantity, ticket_type } : [])),
 });
 
-/** The type for one more seat, so that a party keeps its mix. Types go by name, because ids differ between events. */
+/** The type for one more seat, so that a party keeps its mix and grows by its commonest type.
+    Types go by name, because ids differ between events. */
 export function nextType(
   old: string[],
   picked: string[],
   offered: Pick<TicketType, 'id' | 'name'>[],
 ): string | undefined {
   const count = (names: string[], name: string) => names.filter((one) => one === name).length;
-  return (offered.find(({ name }) => count(picked, name) < count(old, name)) ?? offered[0])?.id;
+  const [commonest] = offered.toSorted((a, b) => count(old, b.name) - count(old, a.name));
+  return (offered.find(({ name }) => count(picked, name) < count(old, name)) ?? commonest)?.id;
+}
+
+/** One more place like these tickets: in their area, or else the nearest free seat in their price band. */
+export function oneMore(house: House, tickets: Schemas['Ticket'][]): Places {
+  const [{ area, tier = '', place_tier, ticket_type: type } = {}] = tickets;
+  const band = house.tiers.findIndex(({ id }) => id === (place_tier ?? tier));
+  const ticket_type = house.tiers[band]?.types.find(({ id }) => id === type)?.id;
+  if (area) return { seats: [], areas: [{ area, quantity: 1, ticket_type }] };
+
+  const own = tickets.map(({ place }) => house.ids.indexOf(place ?? '')).filter((seat) => seat >= 0);
+  const gap = (along: ArrayLike<number>, a: number, b: number) => (along[a] ?? 0) - (along[b] ?? 0);
+  let [nearest, least] = [-1, Infinity];
+  for (let seat = 0; seat < house.count; seat++) {
+    const isReserved = (house.attributes[seat] ?? 0) & (WHEELCHAIR | COMPANION);
+    if (house.tier[seat] !== band || !house.isFree(seat) || isReserved) continue;
+    const distance = Math.min(...own.map((one) => Math.hypot(gap(house.x, seat, one), gap(house.y, seat, one))));
+    if (distance < least) [nearest, least] = [seat, distance];
+  }
+  const [id, label = ''] = [house.ids[nearest], house.labels[nearest]];
+  return { seats: id ? [{ id, label, tier: place_tier ?? tier, ticket_type }] : [], areas: [] };
 }

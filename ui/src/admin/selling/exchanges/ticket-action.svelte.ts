@@ -9,7 +9,7 @@ export type OrderPage = {
   /** The order may have changed although no answer said so. */
   onstale: () => void;
 };
-type Kind = 'exchange' | 'type' | 'resale';
+type Kind = 'add' | 'exchange' | 'type' | 'resale';
 
 export class Task {
   /** The dialog that is open. */

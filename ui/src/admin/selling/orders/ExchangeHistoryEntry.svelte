@@ -26,7 +26,10 @@
   }
 </script>
 
-{#if exchange}
+{#if exchange && !exchange.tickets.length}
+  <br /><Exact text={describe(exchange.new_tickets)} />
+  <br /><Filled text={t('order.added.price')} amount={money(exchange.difference)} />
+{:else if exchange}
   {@const { difference, fee } = exchange}
   <br /><Exact text={describe(exchange.tickets)} />
   <br />→ <Exact text={describe(exchange.new_tickets)} />

@@ -36,7 +36,7 @@
   import { dueAt } from './payment-due';
   import ExchangeStep from './ExchangeHistoryEntry.svelte';
   import { failureText } from './payment-failure-text';
-  import { currentPerformances, currentTickets, isOnResale, isSelectable, isTransferable, onlyValid, singlePerformances, singleTickets, subscriptionsOf, UNGROUPED_MAX, withSeasonTypes } from '$admin/shared/orders/ticket-groups';
+  import { currentPerformances, isOnResale, isSelectable, isTransferable, onlyValid, singlePerformances, singleTickets, subscriptionsOf, UNGROUPED_MAX, withSeasonTypes } from '$admin/shared/orders/ticket-groups';
   import InvoiceEffect from './CancellationInvoiceNotice.svelte';
   import MissingInvoice from './MissingInvoiceNotice.svelte';
   import OrderedGift from './OrderedGift.svelte';
@@ -268,10 +268,10 @@
       {#if order.tickets.length}
         <section class="card">
           <header>
-            <h2 id="order-tickets">{word('order.count', { n: currentTickets(order).length })}</h2>
+            <h2 id="order-tickets">{valid.length ? word('order.count', { n: valid.length }) : tell('order.tickets')}</h2>
             {#if selectable.length && may('sell')}
               <div class="row push">
-                <ExchangeActions {order} {picked} bands={tiers} {page} />
+                <ExchangeActions {order} {picked} upcoming={singleTickets(valid).filter((ticket) => !isOver(ticket) && !isCalledOff(ticket))} bands={tiers} {page} />
                 <button class="button" type="button" disabled={!chosen.length || busy} onclick={askToRefund}>{refundLabel}</button>
               </div>
             {/if}

@@ -17,7 +17,7 @@
   import { may } from '$admin/shared/session/session.svelte';
   import { type Key as StaffKey, tell } from 'texts:admin';
   import { overpaid } from './balance';
-  import { reversedTransfer, toPayOut } from '$admin/shared/orders/owed';
+  import { additionsOf, reversedTransfer, toPayOut } from '$admin/shared/orders/owed';
   import { word } from 'texts:admin-orders';
 
   let { order, oncorrected }: { order: Schemas['Order']; oncorrected: () => void } = $props();
@@ -43,12 +43,12 @@
 {#if recorded.problem}<Refusal problem={recorded.problem} retry={recorded.reload} />{/if}
 <ul class="plain" data-payments>
   {#each order.payments.filter((payment) => !hasPosting(payment)) as payment, n (n)}
-    <li><span>{nameOf(payment)} {@render reference(payment.method === 'transfer' ? payment.method : payment.kind, payment.reference)}{#if payment.exchange}<br /><span class="dim small">{word('order.exchange')}</span>{/if}{#if payment.state !== 'captured'}<br /><span class="dim small">{tell(`payment.${payment.state}` as StaffKey)}</span>{/if}</span><span class="num"><Exact text={money(payment.kind === 'invoice' || WAITING.includes(payment.state) ? payment.amount : payment.captured)} /></span></li>
+    <li><span>{nameOf(payment)} {@render reference(payment.method === 'transfer' ? payment.method : payment.kind, payment.reference)}{#if payment.exchange}<br /><span class="dim small">{word(additionsOf(order).some(({ id }) => id === payment.exchange) ? 'step.tickets_added' : 'order.exchange')}</span>{/if}{#if payment.state !== 'captured'}<br /><span class="dim small">{tell(`payment.${payment.state}` as StaffKey)}</span>{/if}</span><span class="num"><Exact text={money(payment.kind === 'invoice' || WAITING.includes(payment.state) ? payment.amount : payment.captured)} /></span></li>
   {/each}
   {#if order.history.some(({ step }) => step === 'credit_restored')}<li><span><span class="tag warn">{word('step.credit_restored')}</span></span></li>{/if}
   {#if reversedTransfer(order) > 0}<li data-reversed><span>{way('transfer')} <span class="tag warn">{word('owed.reversed')}</span></span><span class="num"><Exact text={show(-reversedTransfer(order))} /></span></li>{/if}
 </ul>
-<Postings {postings} balance={(order.unpaid?.amount ?? 0) - toPayOut(order).amount - overpaid(order).amount} {oncorrected} />
+<Postings {postings} addedAt={additionsOf(order).map(({ at }) => at)} balance={(order.unpaid?.amount ?? 0) - toPayOut(order).amount - overpaid(order).amount} {oncorrected} />
 <ul class="plain">
   {#if order.rounding?.amount}<li class="dim"><span>{word('owed.rounding')}</span><span class="num"><Exact text={money(order.rounding)} /></span></li>{/if}
   {#each fromBank(order.invoice_payments ?? [], postings) as tender, n (n)}

@@ -20,8 +20,13 @@ export function reversedTransfer({ payments, unpaid, invoice_payments: later, re
   return Math.min(transfer?.captured.amount ?? 0, parts.reduce((total, part) => total + (part?.amount ?? 0), 0));
 }
 
+/** The exchanges in which tickets were only added. */
+export const additionsOf = ({ exchanges = [] }: Order) => exchanges.filter(({ tickets }) => !tickets.length);
+
 /** The name of a step in an order's history. On invoice, tickets are issued and refunded without any money moving. */
-export function stepName({ payments, refunds }: Order, { step, refund }: Schemas['OrderStep']): string {
+export function stepName(order: Order, { step, refund, exchange: added }: Schemas['OrderStep']): string {
+  const { payments, refunds } = order;
+  if (step === 'exchanged' && additionsOf(order).some(({ id }) => id === added)) return 'tickets_added';
   if (step === 'paid' && payments.some(({ kind, exchange }) => kind === 'invoice' && !exchange)) return 'sold_on_invoice';
   if (step === 'paid' && payments.some(({ kind }) => kind === 'comp')) return 'given';
   const isDeducted = refunds.some(({ id, amount, deducted }) => id === refund && deducted?.amount === amount.amount);

@@ -70,13 +70,16 @@ export const subscriptionsOf = ({
     isPass: !!seat.pass,
   }));
 
-/** An order's current places in the shape of holds, with the seat of a season ticket only once. */
-export const withSeasonSeatsOnce = (order: Schemas['Order']) => [
-  placesOf(order.season_tickets ?? []),
-  ...(order.exchanges?.length
-    ? [placesOf(singleTickets(currentTickets(order)))]
-    : order.items.filter((item) => !item.package)),
-];
+/** An order's current places in the shape of holds, with the seat of a season ticket only once.
+    An order without a valid ticket is known by the places that it had last. */
+export function withSeasonSeatsOnce(order: Schemas['Order']) {
+  const valid = onlyValid(order.tickets);
+  const singles = placesOf(singleTickets(valid.length ? valid : currentTickets(order)));
+  return [
+    placesOf(order.season_tickets ?? []),
+    ...(order.tickets.length ? [singles] : order.items.filter((item) => !item.package)),
+  ];
+}
 
 export const typesFor = (bands: Bands, { showtime, tier, place_tier }: Ticket): Schemas['TicketType'][] =>
   bands[showtime]?.find(({ id }) => id === (place_tier ?? tier))?.ticket_types ?? [];
