@@ -7,6 +7,8 @@
   import { amountIn, signedIn } from '$admin/kit/money/format';
   import { methodName } from '$admin/kit/money/words';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
+  import { Query } from '$admin/kit/query.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
   import { dateTime } from '$admin/kit/time/days';
   import { Payment, recordsOnlyTransfers } from '$admin/shared/tenders/payment.svelte';
   import type { Method } from '$admin/shared/tenders/tenders';
@@ -48,6 +50,13 @@
   const replaced = $derived(mistake === 'method' ? before.filter(({ method }) => method !== 'gift') : before);
   const owedMore = $derived(balanceChange(posting, mistake, after));
   const cashMore = $derived(cashChange(posting, after));
+  const invoices = new Query(
+    () => (before.some(({ method }) => method === 'invoice') && posting.order) || undefined,
+    (order) => given(client.GET('/api/v1/orders/{order}/invoices', { params: { path: { order } } })),
+  );
+  const invoice = $derived(
+    invoices.value?.items.toSorted((a, b) => b.sequence - a.sequence).find((one) => one.kind === 'invoice'),
+  );
 
   /** Starts from the method that is most likely right: the same for a wrong amount, otherwise card or cash. */
   function choose(chosen: typeof mistake): void {
@@ -88,6 +97,9 @@
   run={correct}
   {onno}
 >
+  {#snippet refusal(problem)}
+    <Refusal {problem} advice={problem.reason === 'invoice-needs-name' ? t('correct.needs_name') : undefined} />
+  {/snippet}
   <p class="dim">{[describe(before), dateTime(posting.at), posting.by_name].filter(Boolean).join(' · ')}</p>
   {#if mistakes.length > 1}
     <strong id="correct-mistake">{t('correct.mistake')}</strong>
@@ -135,6 +147,9 @@
     {#if kind === 'payout' && mistake === 'never' && before.some(({ method }) => method === 'gift')}<p>
         {t('correct.gift')}
       </p>{/if}
+    {#if invoice && mistake === 'method' && owedMore < 0}
+      <p class="note warn">{t('correct.invoiced', { number: invoice.number })}</p>
+    {/if}
     {#if posting.till && !posting.till_open}<p>{t('correct.closed')}</p>{/if}
   {/if}
   <p class="small dim">{t('correct.kept')}</p>

@@ -8,6 +8,7 @@
   import { go } from '$lib/navigation/router.svelte';
   import { methodName } from '$admin/kit/money/words';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
+  import { Query } from '$admin/kit/query.svelte';
   import { refundsDue } from '$admin/shared/orders/owed';
   import { Payment } from '$admin/shared/tenders/payment.svelte';
   import Tenders from '$admin/shared/tenders/Tenders.svelte';
@@ -32,17 +33,19 @@
   const paid = $derived(
     voiding.sale?.map((tender) => `${methodName(tender.method)} ${show(tender.amount)}`).join(', '),
   );
+  const read = (order: string) => given(client.GET('/api/v1/orders/{order}', { params: { path: { order } } }));
+  const bought = new Query(() => voiding.order ?? undefined, read);
+  const refundText = $derived(bought.value?.buyer.email ? 'gifts.void.order' : 'gifts.void.no_address');
 
   async function refund(order: string, headers: Record<string, string>): Promise<void> {
     const params = { path: { order } };
-    const read = () => given(client.GET('/api/v1/orders/{order}', { params }));
-    const before = await read();
+    const before = await read(order);
     // Unless the voucher's line is named, the tickets that were bought with it would be refunded instead.
     const line = giftLineOf(before);
     const lines = line ? [{ line: line.line }] : [];
     const terms = { reason, tickets: [], lines, donate_to: null, keep_fees: false, to_gift_voucher: false };
     await given(client.POST('/api/v1/orders/{order}/refunds', { params, headers, body: terms }));
-    const owed = refundsDue(await read()).find(({ id }) => !before.refunds.some((earlier) => earlier.id === id));
+    const owed = refundsDue(await read(order)).find(({ id }) => !before.refunds.some((earlier) => earlier.id === id));
     if (owed) go(`/admin/order/${order}?payout=${owed.id}`);
     else ondone();
   }
@@ -65,7 +68,7 @@
 >
   <p>
     <Filled
-      text={t(voiding.order ? 'gifts.void.order' : 'gifts.void.effect')}
+      text={t(voiding.order ? refundText : 'gifts.void.effect')}
       code={gift.code}
       amount={show(gift.balance)}
     />
