@@ -7,6 +7,7 @@
   import { Work } from '$lib/components/work.svelte';
   import { tell } from 'texts:account';
 
+  let { changed }: { changed: () => Promise<void> } = $props();
   const work = new Work();
   let [email, password, now, next] = $state(['', '', '', '']);
   /** What was done last, in words. */
@@ -26,6 +27,7 @@
   const change = doing(async () => {
     await given(client.PUT('/api/v1/account/password', { body: { current: now, new: next } }));
     [now, next] = ['', ''];
+    await changed();
     return tell('access.password.set');
   });
 </script>

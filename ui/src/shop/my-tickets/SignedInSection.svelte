@@ -2,6 +2,7 @@
 <script lang="ts">
   import DataDownloadButton from '$shop/account/DataDownloadButton.svelte';
   import { signOut } from '$shop/account/forget-customer';
+  import SignOutElsewhereButton from '$shop/account/SignOutElsewhereButton.svelte';
   import CustomerRecordList from '$shop/marketing/CustomerRecordList.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
@@ -28,6 +29,7 @@
   </div>
   <p class="small dim">{t('account.out.more')}</p>
   {#if work.problem}<ProblemBox problem={work.problem} />{/if}
+  <SignOutElsewhereButton {hasAccount} />
 </section>
 <details bind:open={showsRecords}>
   <summary>{t('account.records')}</summary>

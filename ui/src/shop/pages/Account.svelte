@@ -18,6 +18,7 @@
   import Passkeys from '$shop/account/Passkeys.svelte';
   import { canBeUsed, sign } from '$shop/account/passkeys';
   import SecondFactor from '$shop/account/SecondFactor.svelte';
+  import SignOutElsewhereButton from '$shop/account/SignOutElsewhereButton.svelte';
   import { tell } from 'texts:account';
   import { Work } from '$lib/components/work.svelte';
   import TicketList from '$shop/my-tickets/MyTicketList.svelte';
@@ -137,15 +138,16 @@
   <ul class="plain">
     {#each sessions as one (one.id)}
       <li class="row session">
-        <span>{deviceOf(one.device)}<br /><span class="small dim">{day(one.began_at, zone)}, <Exact text={time(one.began_at, zone)} />{#if one.current}{' · '}{tell('account.this')}{/if}</span></span>
+        <span>{deviceOf(one.device)}<br /><span class="small dim">{day(one.began_at, zone)}, <Exact text={time(one.began_at, zone)} />{#if one.by_link}{' · '}{tell('account.by_link')}{/if}{#if one.current}{' · '}{tell('account.this')}{/if}</span></span>
         {#if one.current}<button class="button small" type="button" disabled={work.busy} onclick={leave}>{tell('account.out')}</button>
         {:else}<button class="button quiet small" type="button" disabled={work.busy} onclick={() => end(one.id)}>{tell('account.end')}</button>{/if}
       </li>
     {/each}
   </ul>
+  <SignOutElsewhereButton hasAccount ondone={look} />
   <Passkeys {account} changed={look} />
   <SecondFactor {account} changed={look} />
-  <Access />
+  <Access changed={look} />
   <Data gone={() => { isDeleted = true; return look(); }} />
   </div></div>
 {:else if looked && asksCode}
