@@ -3,8 +3,9 @@
 import assert from 'node:assert/strict';
 import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { confirmPassword, openSetting } from './clerk.mjs';
+import { confirmPassword, look, openSetting } from './clerk.mjs';
 import { api, linkTo, showtimeLike, signIn, until } from './demo.mjs';
+import { signInByLink } from './sign-in-link.mjs';
 import { alone, barriers, DESK, PHONE, takeBest, visitor } from './visitor.mjs';
 
 /** What an app shows of a secret (RFC 6238), so many half minutes from now. */
@@ -51,7 +52,7 @@ export const account = (demo) => ({
     await page.getByRole('button', { name: 'Download' }).click();
     assert.equal(JSON.parse(readFileSync(await (await file).path(), 'utf8')).account.email, email);
 
-    await page.getByRole('button', { name: 'Sign out' }).click();
+    await page.getByRole('button', { name: 'Sign out', exact: true }).click();
     await page.getByLabel('E-mail').first().fill(email);
     await page.getByLabel('Password').fill(password);
     await page.getByRole('button', { name: 'Sign in' }).click();
@@ -92,13 +93,13 @@ export const account = (demo) => ({
     await page.getByRole('button', { name: 'Continue' }).click();
     await page.getByText('Not used yet').waitFor();
 
-    await page.getByRole('button', { name: 'Sign out' }).click();
+    await page.getByRole('button', { name: 'Sign out', exact: true }).click();
     await page.getByRole('button', { name: 'Sign in with a passkey' }).click();
     await page.getByText(/^Last used on/).waitFor();
     assert.deepEqual(await barriers(page), []);
     await page.getByRole('button', { name: 'Remove: my phone' }).click();
     await page.getByText(/^Last used on/).waitFor({ state: 'detached' });
-    await page.getByRole('button', { name: 'Sign out' }).click();
+    await page.getByRole('button', { name: 'Sign out', exact: true }).click();
     await page.getByRole('button', { name: 'Sign in with a passkey' }).click();
     await page.getByRole('heading', { name: 'We don’t recognise this passkey' }).waitFor();
     assert.deepEqual(await barriers(page), []);
@@ -117,6 +118,33 @@ export const account = (demo) => ({
     await until('the form is filled in', async () => (await page.getByRole('textbox', { name: 'E-mail' }).inputValue()) === email);
     assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), 'Joan Clarke');
     assert.deepEqual(page.complaints, []);
+  },
+
+  'account: devices that signed in by a link are listed, and signed out from elsewhere': async () => {
+    const email = `lost${Date.now()}@example.org`;
+    await api(demo, 'POST', '/api/v1/account/links', { email });
+    const page = await visitor(DESK);
+    await register(page, demo.url + await linkTo(demo, email), ['Joan Clarke', 'correct horse battery']);
+    await page.getByText(`Joan Clarke · ${email}`).waitFor();
+    const [lost, spare] = [await visitor(PHONE), await visitor(PHONE)];
+    for (const phone of [lost, spare]) {
+      await phone.goto(`${demo.url}/find`);
+      await signInByLink(demo, phone, email);
+      await phone.locator('[data-signed-in]').waitFor();
+    }
+    const byLink = page.locator('.session', { hasText: 'by e-mailed link' });
+    await page.reload();
+    await until('both phones are listed', async () => (await byLink.count()) === 2);
+
+    for (const [from, done, other] of [[spare, 'signed in with a link has been signed out', lost], [page, 'on this device only', spare]]) {
+      await from.getByRole('button', { name: 'Sign out everywhere else' }).click();
+      await from.getByText(done).waitFor();
+      await look(from, `signed-out-${from === page ? 'account' : 'link'}`);
+      await other.reload();
+      await other.getByRole('button', { name: 'E-mail me a link' }).waitFor();
+    }
+    await byLink.waitFor({ state: 'detached' });
+    assert.deepEqual([await page.locator('.session').count(), page.complaints], [1, []]);
   },
 
   'account: the password and the address are changed': async () => {

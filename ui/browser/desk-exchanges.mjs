@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { button, clerk, look, printed, shows } from './clerk.mjs';
 import { until } from './demo.mjs';
 import { smallHouse } from './small-house.mjs';
+import { PHONE, visitor } from './visitor.mjs';
 
 const BUYER = { name: 'Juno Hazel', email: 'juno@hazel.example' };
 
@@ -37,9 +38,13 @@ export const deskExchanges = (demo) => ({
     await button(dialog, 'Card').click();
     await dialog.getByText('isn’t going back the way it was paid').waitFor();
     await button(dialog, 'Cash').click();
+    await dialog.getByLabel('Pay out later').check();
+    await button(dialog, 'Exchange and pay out later').waitFor();
+    await dialog.getByLabel('Pay out later').uncheck();
     await button(dialog, 'Exchange and return €25.00').click();
     await page.getByLabel('Show 3 exchanged tickets').waitFor();
     await shows(page.locator('[data-balance] strong, [data-total]'), '€0.00', '€67.00');
+    assert.equal(await page.getByText('Tickets added').count(), 0);
 
     await firstTicket.check();
     await button(page, 'Return for resale…').click();
@@ -56,6 +61,72 @@ export const deskExchanges = (demo) => ({
       [`${later} adult`, `${later} child`],
     );
     assert.deepEqual(page.complaints, []);
+  },
+
+  'orders: one more pupil is added to a school’s order and its invoice': async () => {
+    const { call, sell, member } = await smallHouse(demo, 'School Lane');
+    const seller = { name: 'School Lane GmbH', address: 'Ufer 2\n10115 Berlin', country: 'DE', tax_id: 'DE123456789' };
+    await call('PUT', '/invoice-settings', {
+      seller,
+      prefix: 'S-',
+      footer: '',
+      exemption_reason: 'Exempt',
+      due_days: 14,
+    });
+    const { id, token, tickets } = await sell(['adult', ...Array(11).fill('child')], 'invoice', BUYER);
+    await call('POST', `/orders/${id}/invoices`, { buyer: { name: BUYER.name, address: 'Schulweg 2\n10115 Berlin' } });
+    const page = await clerk(demo, `/admin/order/${id}`, await member('box_office'));
+    const dialog = page.getByRole('dialog');
+    await button(page, 'Add tickets…').click();
+    await dialog.getByText('own seats show as sold: House 1 151–162').waitFor();
+    await dialog.getByText('To add to the amount due').waitFor();
+    await shows(dialog.locator('[data-difference]'), '€20.00');
+    await look(page, 'order-add');
+    await button(dialog, 'Add tickets').click();
+    await page.getByText('The tickets have been added.').waitFor();
+    await shows(page.locator('[data-balance] strong'), '€285.00');
+    for (const list of ['.history', '[data-posting=exchange]', '[data-receipts]'])
+      await page.locator(list).getByText('Tickets added').waitFor();
+    await page.locator('[data-invoices] li', { hasText: '€285.00' }).waitFor();
+    await look(page, 'order-added');
+
+    const phone = await visitor(PHONE);
+    await phone.goto(`${demo.url}/o/${id}#${token}`);
+    await phone.getByRole('heading', { name: 'Changes to your booking' }).waitFor();
+    assert.match(await phone.locator('[data-exchanges]').innerText(), /^[^:]*Added: .*163/);
+
+    await call('POST', `/orders/${id}/refunds`, { tickets: [tickets[0].id] });
+    await page.reload();
+    await page.getByRole('heading', { name: '12 tickets' }).waitFor();
+    await page.goto(`${demo.url}/admin/orders`);
+    await page.locator(`[data-order=${id}]`).getByText('House 1 152–163').waitFor();
+    assert.deepEqual([page.complaints, phone.complaints], [[], []]);
+  },
+
+  'orders: a correction to an invoice needs a name, and one from it names the invoice': async () => {
+    const { owner, call, sell } = await smallHouse(demo, 'Amend Alley');
+    const seller = { name: 'Amend GmbH', address: 'Ufer 2\n10115 Berlin', country: 'DE', tax_id: 'DE123456789' };
+    await call('PUT', '/invoice-settings', {
+      seller,
+      prefix: 'A-',
+      footer: '',
+      exemption_reason: 'Exempt',
+      due_days: 14,
+    });
+    const [nameless, invoiced] = [await sell(['adult'], 'cash'), await sell(['adult'], 'invoice', BUYER)];
+    const { number } = await call('POST', `/orders/${invoiced.id}/invoices`, { buyer: { name: BUYER.name } });
+    const page = await clerk(demo, `/admin/order/${nameless.id}`, owner);
+    const dialog = page.getByRole('dialog');
+    await button(page, 'Correct…').click();
+    await button(dialog, /^Invoice/).click();
+    await dialog.getByLabel('Reason').fill('Wrong key');
+    await button(dialog, 'Change payment method').click();
+    await dialog.getByText('enter it under “Change customer or note”').waitFor();
+
+    await page.goto(`${demo.url}/admin/order/${invoiced.id}`);
+    await button(page, 'Correct…').click();
+    await dialog.getByText(`The customer already has invoice ${number}`).waitFor();
+    await look(page, 'correct-invoiced');
   },
 
   'orders: an invoice that an exchange could not replace is issued from the to-do list': async () => {

@@ -114,7 +114,10 @@ export const oneLink = (demo) => ({
     await page.goto(`${demo.url}/o/${later.id}#${later.token}`);
     await until('the token is kept', async () => (await leftOn(page)).includes(later.token));
     await page.goto(`${demo.url}/find`);
-    await page.locator('[data-signed-in]', { hasText: ada.email }).getByRole('button', { name: 'Sign out' }).click();
+    await page
+      .locator('[data-signed-in]', { hasText: ada.email })
+      .getByRole('button', { name: 'Sign out', exact: true })
+      .click();
     await page.getByText('Tickets you book on this device will appear here.').waitFor();
     await checkAllViews(page, 'My tickets signed out');
     assert.deepEqual((await leftOn(page)).match(/(ord|tkt|u[htm]t)_[^"]*|Lovelace|example\.org/g), null);

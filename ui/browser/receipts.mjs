@@ -4,6 +4,7 @@ import { button, clerk, focused, look, printed } from './clerk.mjs';
 import { api } from './demo.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
+import { smallHouse } from './small-house.mjs';
 
 async function changeGift(page, action, reason, finish = undefined) {
   await button(page, action).click();
@@ -15,6 +16,53 @@ async function changeGift(page, action, reason, finish = undefined) {
 }
 
 export const receipts = (demo) => ({
+  'till: it closes on the confirmed figures, and the next clerk accounts for what was left': async () => {
+    const { owner, showtime, call, member } = await smallHouse(demo, 'Shift Change');
+    const post = (page, path, data) =>
+      page.request.post(`${demo.url}/api/v1${path}`, { headers: { origin: demo.url }, data });
+    const first = await clerk(demo, '/admin/till', owner);
+    await first.getByLabel('Opening float').fill('150');
+    await button(first, 'Open till').click();
+    await first.getByRole('link', { name: 'Cash up' }).click();
+    await first.getByLabel('Number of €50', { exact: true }).fill('3');
+    await button(first, 'Compare').click();
+    await first.getByLabel('Card terminal total').fill('0');
+    await button(first, 'Close till').click();
+    const { id } = await call('POST', `/showtimes/${showtime}/holds`, { places: ['r0s0'] });
+    const payment = { method: 'box_office', tenders: [{ method: 'card' }] };
+    const order = await (await post(first, '/orders', { holds: [id], payment })).json();
+    await button(first, 'Close with €150.00').click();
+    await first.getByText('Compare the amounts again.').waitFor();
+    await first.getByLabel('Reason for the card difference').waitFor();
+    await first.getByLabel('Card terminal total').fill('45');
+    await button(first, 'Close till').click();
+    await button(first, 'Close with €150.00').click();
+    await first.getByRole('heading', { name: 'Closing report 1' }).waitFor();
+
+    const page = await clerk(demo, `/admin/order/${order.id}`, await member('box_office'));
+    const dialog = page.getByRole('dialog');
+    await button(page, 'Add tickets…').click();
+    await button(dialog, 'Take €45.00 and add').waitFor();
+    await dialog.getByRole('link', { name: /^Open/ }).first().click();
+    await page.getByText(/^Left in the drawer by Mara Lind on/).waitFor();
+    assert.equal(await page.getByLabel('Opening float').inputValue(), '150.00');
+    await page.getByRole('combobox', { name: 'Desk' }).fill('TILL 1');
+    await page.getByLabel('Opening float').focus();
+    await page.getByLabel('Opening float').fill('200');
+    await page.getByLabel('I’ve added €50.00 from the safe').waitFor();
+    await button(page, 'Open till').click();
+    await focused(page, '[name=cause]');
+    await page.getByLabel('The drawer didn’t hold €150.00').check();
+    await page.getByLabel('Cash found in the drawer').fill('140');
+    await page.getByText('I’ve added €60.00 from the safe').waitFor();
+    await page.getByLabel('Reason for the difference').fill('A note is missing');
+    await look(page, 'till-found');
+    await button(page, 'Open till').click();
+    for (const name of [/difference.*−€10\.00/i, /safe.*€60\.00/])
+      await page.locator('[data-postings]').getByRole('row', { name }).waitFor();
+    await look(page, 'till-opened');
+  },
+
   'receipts: a gift voucher is voided, the till lists it, and another register takes over': async () => {
     const { house, owner } = await newHouse(demo, `Studio ${Date.now()}`);
     const [, date] = await eventWithDates(house, 'Open Mic', ['2099-05-01T18:00:00Z']);
@@ -54,6 +102,10 @@ export const receipts = (demo) => ({
     assert.match((await printed(page, 1)).text, /Gift voucher.*30\.00/s);
     await look(page, 'gift-sold');
     assert.equal(await cash(), 3_000);
+    await button(page, 'Void').click();
+    await dialog.getByText('is refunded on the order that bought it').waitFor();
+    assert.doesNotMatch(await dialog.textContent(), /mail/);
+    await button(dialog, 'Go back').click();
     await changeGift(page, 'Void', 'Changed their mind', () => button(page, 'Pay out €30.00').click());
     assert.equal(await cash(), 0);
     await api(house, 'POST', `${ownTill}/close`, { counted: [] });

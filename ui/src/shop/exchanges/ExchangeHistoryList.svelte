@@ -19,7 +19,9 @@
   }
 </script>
 
-<h2 class="rule">{t(order.exchanges?.every(({ tickets }) => tickets.length) ? 'change.history' : 'change.history.all')}</h2>
+<h2 class="rule">
+  {t(order.exchanges?.every(({ tickets }) => tickets.length) ? 'change.history' : 'change.history.all')}
+</h2>
 <ul class="plain stack small" data-exchanges>
   {#each order.exchanges ?? [] as { id, at, tickets, new_tickets, difference } (id)}
     {@const [before, after] = [summary(tickets), summary(new_tickets)]}

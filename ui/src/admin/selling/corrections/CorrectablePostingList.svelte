@@ -16,7 +16,8 @@
   let { postings, balance, addedAt = [], oncorrected }: Props = $props();
   let correcting: Posting | undefined = $state.raw();
   const signature = (at: string, name: string | null | undefined) => (name ? `${dateTime(at)}, ${name}` : dateTime(at));
-  const nameOf = ({ kind, at }: Posting) => t(`correct.kind.${kind === 'exchange' && addedAt.includes(at) ? 'added' : kind}`);
+  const nameOf = ({ kind, at }: Posting) =>
+    t(`correct.kind.${kind === 'exchange' && addedAt.includes(at) ? 'added' : kind}`);
 
   function corrected(): void {
     correcting = undefined;
@@ -56,7 +57,13 @@
   {/each}
 </ul>
 {#if correcting}
-  <PostingCorrectDialog posting={correcting} name={nameOf(correcting)} {balance} ondone={corrected} onno={() => (correcting = undefined)} />
+  <PostingCorrectDialog
+    posting={correcting}
+    name={nameOf(correcting)}
+    {balance}
+    ondone={corrected}
+    onno={() => (correcting = undefined)}
+  />
 {/if}
 
 <style>

@@ -26,7 +26,18 @@
     ondone: (exchanged: Exchanged) => void;
     onclose: () => void;
   };
-  let { order, title, change, fee = 0, warning, isWide, isAddition = false, children, ondone, onclose }: Props = $props();
+  let {
+    order,
+    title,
+    change,
+    fee = 0,
+    warning,
+    isWide,
+    isAddition = false,
+    children,
+    ondone,
+    onclose,
+  }: Props = $props();
   let settlement = $state(
     new Settlement(
       untrack(() => order),
@@ -41,7 +52,9 @@
   const action = $derived.by(() => {
     if (!isCurrent || !amount || settlement.isOnInvoice) return t(`${words}.do`);
     if (amount > 0) return t(`${words}.do.take`);
-    return t(settlement.paysOutLater && settlement.preview?.returned?.to_pay_out.amount ? 'swap.do.later' : 'swap.do.return');
+    return t(
+      settlement.paysOutLater && settlement.preview?.returned?.to_pay_out.amount ? 'swap.do.later' : 'swap.do.return',
+    );
   });
 
   onMount(() => {
@@ -91,10 +104,7 @@
     <button class="button" type="button" disabled={isBusy} onclick={() => dialog.close()}>{t('confirm.no')}</button>
     <button class="button main" form="exchange" disabled={!settlement.isReady}>
       <span>
-        <Filled
-          text={action}
-          amount={money({ ...order.total, amount: Math.abs(amount) })}
-        />
+        <Filled text={action} amount={money({ ...order.total, amount: Math.abs(amount) })} />
       </span>
     </button>
   </div>

@@ -32,25 +32,27 @@
       </p>
     {/each}
     {#if !isAddition}
-    {@render line(t('swap.old_value'), -preview.old_value.amount)}
-    {#if preview.kept.amount}{@render line(t('swap.kept'), preview.kept.amount)}{/if}
-    <label class="line">
-      <span>{t('swap.fee', { currency })}</span>
-      <input
-        class="input num"
-        inputmode="decimal"
-        autocomplete="off"
-        placeholder="0"
-        aria-invalid={settlement.feeAmount === undefined}
-        bind:value={settlement.fee}
-        onkeydown={(event) => event.key === 'Enter' && event.preventDefault()}
-      />
-    </label>
-    {#if settlement.feeAmount === undefined}<p class="line small bad" role="alert">{t('swap.fee.wrong')}</p>{/if}
-{/if}
+      {@render line(t('swap.old_value'), -preview.old_value.amount)}
+      {#if preview.kept.amount}{@render line(t('swap.kept'), preview.kept.amount)}{/if}
+      <label class="line">
+        <span>{t('swap.fee', { currency })}</span>
+        <input
+          class="input num"
+          inputmode="decimal"
+          autocomplete="off"
+          placeholder="0"
+          aria-invalid={settlement.feeAmount === undefined}
+          bind:value={settlement.fee}
+          onkeydown={(event) => event.key === 'Enter' && event.preventDefault()}
+        />
+      </label>
+      {#if settlement.feeAmount === undefined}<p class="line small bad" role="alert">{t('swap.fee.wrong')}</p>{/if}
+    {/if}
     {#if settlement.waivesDifference || preview.new_value.amount > preview.old_value.amount}
       <label class="check">
-        <input type="checkbox" bind:checked={settlement.waivesDifference} />{t(isAddition ? 'swap.add.waive' : 'swap.waive')}
+        <input type="checkbox" bind:checked={settlement.waivesDifference} />{t(
+          isAddition ? 'swap.add.waive' : 'swap.waive',
+        )}
       </label>
     {/if}
   </div>

@@ -6,7 +6,14 @@
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
   import { placesIn, seatsIn, ticketsIn } from '$admin/shared/desk/places';
-  import { type Bands, groupBy, namesOf, placesOf, type Ticket, withSeasonTypes } from '$admin/shared/orders/ticket-groups';
+  import {
+    type Bands,
+    groupBy,
+    namesOf,
+    placesOf,
+    type Ticket,
+    withSeasonTypes,
+  } from '$admin/shared/orders/ticket-groups';
   import ExchangeFrameDialog from './ExchangeFrameDialog.svelte';
   import { NewHold } from './new-hold.svelte';
   import ExchangeSeatPicker from './ExchangeSeatPicker.svelte';
@@ -95,26 +102,40 @@
       </p>
       {#if isAddition && group.length < tickets.length}
         <label class="check">
-          <input type="radio" name="performance" checked={first.showtime === target?.showtime} onchange={() => addAt(first.showtime)} />
-          <span><Filled text={t('swap.add.here')} when="{dayShort(first.starts_at, zoneOf(first))}, {time(first.starts_at, zoneOf(first))}" /></span>
+          <input
+            type="radio"
+            name="performance"
+            checked={first.showtime === target?.showtime}
+            onchange={() => addAt(first.showtime)}
+          />
+          <span>
+            <Filled
+              text={t('swap.add.here')}
+              when="{dayShort(first.starts_at, zoneOf(first))}, {time(first.starts_at, zoneOf(first))}"
+            />
+          </span>
         </label>
       {/if}
     {/each}
     {#if tickets.some(({ season_ticket }) => season_ticket)}<p class="small dim">{t('swap.allowance')}</p>{/if}
     {#if isAddition}<p class="small dim">{t('swap.add.terms')}</p>{:else}
-    <ExchangeShowtimePicker
-      order={order.id}
-      {tickets}
-      zone={zoneOf(tickets[0])}
-      chosen={target?.showtime}
-      onchoose={choose}
-    />{/if}
+      <ExchangeShowtimePicker
+        order={order.id}
+        {tickets}
+        zone={zoneOf(tickets[0])}
+        chosen={target?.showtime}
+        onchoose={choose}
+      />{/if}
   </div>
   <div class="stack">
     <h3>{t('swap.seats')}</h3>
     {#if keptTypes.length}<p class="note">{t('swap.keeps_type', { names: list([...new Set(keptTypes)]) })}</p>{/if}
     {#if ownSeats}<p class="small"><Filled text={t('swap.seats.own')} places={ownSeats} /></p>{/if}
-    {#if target}{#key target}<ExchangeSeatPicker bind:target oldTypes={(isAddition ? commonest : tickets).map(typeOf)} like={isAddition ? commonest : undefined} />{/key}
+    {#if target}{#key target}<ExchangeSeatPicker
+          bind:target
+          oldTypes={(isAddition ? commonest : tickets).map(typeOf)}
+          like={isAddition ? commonest : undefined}
+        />{/key}
     {:else}<p class="dim">{t('swap.seats.hint')}</p>{/if}
   </div>
 </ExchangeFrameDialog>

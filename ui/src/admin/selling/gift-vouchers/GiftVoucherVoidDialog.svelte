@@ -67,11 +67,7 @@
   {onno}
 >
   <p>
-    <Filled
-      text={t(voiding.order ? refundText : 'gifts.void.effect')}
-      code={gift.code}
-      amount={show(gift.balance)}
-    />
+    <Filled text={t(voiding.order ? refundText : 'gifts.void.effect')} code={gift.code} amount={show(gift.balance)} />
   </p>
   <label class="field">
     <span>{t('gifts.reason')}</span><input maxlength="200" autocomplete="off" bind:value={reason} />
