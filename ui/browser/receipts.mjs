@@ -39,11 +39,7 @@ export const receipts = (demo) => ({
     await button(first, 'Close with €150.00').click();
     await first.getByRole('heading', { name: 'Closing report 1' }).waitFor();
 
-    const page = await clerk(demo, `/admin/order/${order.id}`, await member('box_office'));
-    const dialog = page.getByRole('dialog');
-    await button(page, 'Add tickets…').click();
-    await button(dialog, 'Take €45.00 and add').waitFor();
-    await dialog.getByRole('link', { name: /^Open/ }).first().click();
+    const page = await clerk(demo, '/admin/till', await member('box_office'));
     await page.getByText(/^Left in the drawer by Mara Lind on/).waitFor();
     assert.equal(await page.getByLabel('Opening float').inputValue(), '150.00');
     await page.getByRole('combobox', { name: 'Desk' }).fill('TILL 1');
@@ -60,7 +56,13 @@ export const receipts = (demo) => ({
     await button(page, 'Open till').click();
     for (const name of [/difference.*−€10\.00/i, /safe.*€60\.00/])
       await page.locator('[data-postings]').getByRole('row', { name }).waitFor();
-    await look(page, 'till-opened');
+
+    await page.goto(`${demo.url}/admin/order/${order.id}`);
+    await button(page, 'Add tickets…').click();
+    await button(page, 'Take €45.00 and add').click();
+    await page.getByText('The tickets have been added.').waitFor();
+    await page.goto(`${demo.url}/admin/till`);
+    await page.locator('[data-figure]', { hasText: '€245.00' }).waitFor();
   },
 
   'receipts: a gift voucher is voided, the till lists it, and another register takes over': async () => {
