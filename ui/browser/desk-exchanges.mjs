@@ -1,7 +1,7 @@
 // Exchanges, resale and the choice after a cancellation, on the staff pages.
 import assert from 'node:assert/strict';
 import { button, clerk, look, printed, shows } from './clerk.mjs';
-import { until } from './demo.mjs';
+import { letters, until } from './demo.mjs';
 import { smallHouse } from './small-house.mjs';
 import { PHONE, visitor } from './visitor.mjs';
 
@@ -73,7 +73,7 @@ export const deskExchanges = (demo) => ({
       exemption_reason: 'Exempt',
       due_days: 14,
     });
-    const { id, token, tickets } = await sell(['adult', ...Array(11).fill('child')], 'invoice', BUYER);
+    const { id, tickets } = await sell(['adult', ...Array(11).fill('child')], 'invoice', BUYER);
     await call('POST', `/orders/${id}/invoices`, { buyer: { name: BUYER.name, address: 'Schulweg 2\n10115 Berlin' } });
     const page = await clerk(demo, `/admin/order/${id}`, await member('box_office'));
     const dialog = page.getByRole('dialog');
@@ -91,7 +91,9 @@ export const deskExchanges = (demo) => ({
     await look(page, 'order-added');
 
     const phone = await visitor(PHONE);
-    await phone.goto(`${demo.url}/o/${id}#${token}`);
+    const linkIn = ({ text }) => text.match(`/o/${id}#[\\w.-]+`) ?? [];
+    const link = await until('the tickets are sent', async () => (await letters(demo, BUYER.email)).flatMap(linkIn)[0]);
+    await phone.goto(demo.url + link);
     await phone.getByRole('heading', { name: 'Changes to your booking' }).waitFor();
     assert.match(await phone.locator('[data-exchanges]').innerText(), /^[^:]*Added: .*163/);
 

@@ -45,12 +45,12 @@ export const receipts = (demo) => ({
     await page.getByRole('combobox', { name: 'Desk' }).fill('TILL 1');
     await page.getByLabel('Opening float').focus();
     await page.getByLabel('Opening float').fill('200');
-    await page.getByLabel('I’ve added €50.00 from the safe').waitFor();
+    await page.getByLabel('€50.00 came from the safe').waitFor();
     await button(page, 'Open till').click();
     await focused(page, '[name=cause]');
     await page.getByLabel('The drawer didn’t hold €150.00').check();
     await page.getByLabel('Cash found in the drawer').fill('140');
-    await page.getByText('I’ve added €60.00 from the safe').waitFor();
+    await page.getByText('€60.00 came from the safe').waitFor();
     await page.getByLabel('Reason for the difference').fill('A note is missing');
     await look(page, 'till-found');
     await button(page, 'Open till').click();
@@ -63,6 +63,16 @@ export const receipts = (demo) => ({
     await page.getByText('The tickets have been added.').waitFor();
     await page.goto(`${demo.url}/admin/till`);
     await page.locator('[data-figure]', { hasText: '€245.00' }).waitFor();
+
+    const voucher = await call('POST', '/orders', { gift: { amount: 5_000 }, payment });
+    await page.goto(`${demo.url}/admin/order/${voucher.id}`);
+    await button(page, 'Cancel order').click();
+    await page.getByRole('dialog').getByLabel('Reason').fill('Bought twice');
+    await button(page.getByRole('dialog'), 'Cancel order').click();
+    await button(page, 'Pay out €50.00').click();
+    await page.getByText('The refund has been paid out.').waitFor();
+    await page.goto(`${demo.url}/admin/till`);
+    await page.getByText('Plus gift vouchers voided').waitFor();
   },
 
   'receipts: a gift voucher is voided, the till lists it, and another register takes over': async () => {
