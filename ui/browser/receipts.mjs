@@ -64,13 +64,9 @@ export const receipts = (demo) => ({
     await page.goto(`${demo.url}/admin/till`);
     await page.locator('[data-figure]', { hasText: '€245.00' }).waitFor();
 
-    const voucher = await call('POST', '/orders', { gift: { amount: 5_000 }, payment });
-    await page.goto(`${demo.url}/admin/order/${voucher.id}`);
-    await button(page, 'Cancel order').click();
-    await page.getByRole('dialog').getByLabel('Reason').fill('Bought twice');
-    await button(page.getByRole('dialog'), 'Cancel order').click();
-    await button(page, 'Pay out €50.00').click();
-    await page.getByText('The refund has been paid out.').waitFor();
+    await call('POST', '/orders', { gift: { amount: 5_000, code: 'SUMMER-5912-TQ' }, payment });
+    await page.goto(`${demo.url}/admin/gifts?code=summer5912tq`);
+    await changeGift(page, 'Void', 'Bought twice', () => button(page, 'Pay out €50.00').click());
     await page.goto(`${demo.url}/admin/till`);
     await page.getByText('Plus gift vouchers voided').waitFor();
   },
