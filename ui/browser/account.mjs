@@ -41,7 +41,7 @@ export const account = (demo) => ({
     assert.deepEqual(await barriers(page), []);
     const secret = await page.locator('code.key').textContent();
     await page.getByLabel('Code', { exact: true }).fill(code(secret));
-    await page.getByLabel('Password').first().fill(password);
+    await page.getByLabel('Password').filter({ visible: true }).fill(password);
     await page.getByRole('button', { name: 'Turn on' }).click();
     await page.getByRole('heading', { name: 'Recovery codes' }).waitFor();
     assert.equal(await page.locator('.codes li').count(), 10);
