@@ -5,10 +5,9 @@
   import type { Problem } from '$lib/api/problem';
   import { dayShort, languageName, time } from '$lib/i18n/format';
   import { LANGUAGES, say } from '$lib/i18n/words.svelte';
-  import { hasDetails, recognised, renamed, setContact } from '$admin/shared/customers/caller';
+  import { type Caller, hasDetails, recognised, renamed, setContact, suggested } from '$admin/shared/customers/caller';
   import CallerRecord from '$admin/customers/records/CustomerRecordFields.svelte';
   import Chosen from '$admin/shared/customers/ChosenCustomerCard.svelte';
-  import type { Customer } from '$admin/shared/customers/customer';
   import NameField from '$admin/shared/customers/CustomerNameField.svelte';
   import UseCredit from '$admin/customers/records/UseCreditButton.svelte';
   import Former from '$admin/subscriptions/memberships/FormerMemberNotice.svelte';
@@ -116,8 +115,8 @@
   $effect(() => {
     if (!offer) isAdding = false;
   });
-  function pick(customer: Customer): void {
-    setBuyer(sale, recognised(sale.buyer, customer));
+  function pick(buyer: Caller): void {
+    setBuyer(sale, buyer);
     scrollTo(0, 0);
     void focus();
   }
@@ -175,7 +174,7 @@
   {#if ready}<Waiver {sale} {tickets} />{/if}
   {#if ready && sale.isAllReserved && sale.waiver}<button class="button" type="button" onclick={onreserve}>{word('desk.reserve.save')}</button>{/if}
   {#if naming || (sale.needsName && (ready || !sale.hasSubscription)) || sale.buyer.customer || hasDetails(sale.buyer)}
-    <NameField label={say('form.name')} required={sale.needsName} bind:this={name} bind:value={() => sale.buyer.name, (text) => setBuyer(sale, renamed(sale.buyer, text))} onfocus={() => (naming = true)} onpick={pick} />
+    <NameField label={say('form.name')} required={sale.needsName} bind:this={name} bind:value={() => sale.buyer.name, (text) => setBuyer(sale, renamed(sale.buyer, text))} onfocus={() => (naming = true)} onpick={(customer) => pick(suggested(sale.buyer, customer))} />
     <label class="field"><span>{say('form.phone')} <span class="dim">{say('optional')}</span></span><input type="tel" maxlength="64" autocomplete="off" bind:value={() => sale.buyer.phone, (text) => setContact(sale.buyer, 'phone', text)} onfocus={() => (naming = true)} /></label>
     <label class="field"><span>{say('form.email')} <span class="dim">{say('optional')}</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={() => sale.buyer.email, (text) => setContact(sale.buyer, 'email', text)} onfocus={() => (naming = true)} /></label>
     <!-- The sale goes to whoever has the typed address, and can replace their offer just the same. -->
@@ -188,7 +187,7 @@
     <CallerRecord caller={sale.buyer} onanswers={(answers) => (sale.buyer.answers = answers)} />
   {/if}
   {#if sale.lostNote}<p class="note warn" role="alert">{word('desk.note.lost', { note: sale.lostNote })}</p>{/if}
-  {#if sale.refused?.reason === 'name-differs'}<WhoIsMeant problem={sale.refused} caller={sale.buyer} onpick={pick} onother={sellToOther} />
+  {#if sale.refused?.reason === 'name-differs'}<WhoIsMeant problem={sale.refused} caller={sale.buyer} onpick={(customer) => pick(recognised(sale.buyer, customer))} onother={sellToOther} />
   {:else if sale.refused}<Refusal problem={sale.refused} advice={adviceOn(sale.refused)} />{/if}
   <!-- Not `disabled`: the focus would be lost while the request is under way. -->
   <div class="next" class:at-door={letsInFirst} bind:offsetHeight={nextHeight}>

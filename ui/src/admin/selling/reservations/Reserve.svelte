@@ -8,10 +8,10 @@
   import Exact from '$lib/components/Exact.svelte';
   import { Work } from '$lib/components/work.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
-  import { type Caller, callerOf, recognised, renamed, setContact } from '$admin/shared/customers/caller';
+  import { type Caller, callerOf, ifNameDiffers, recognised, renamed, setContact, suggested } from '$admin/shared/customers/caller';
   import CallerRecord from '$admin/customers/records/CustomerRecordFields.svelte';
   import Chosen from '$admin/shared/customers/ChosenCustomerCard.svelte';
-  import type { Customer } from '$admin/shared/customers/customer';
+  import WhoIsMeant from '$admin/shared/customers/CustomerMatchPicker.svelte';
   import NameField from '$admin/shared/customers/CustomerNameField.svelte';
   import { updateRecord } from '$admin/customers/records/record-updates.svelte';
   import { placesIn, ticketsIn } from '$admin/shared/desk/places';
@@ -50,8 +50,15 @@
   let deadline = $state(untrack(() => deadlineOf(dates[0]?.startsAt ?? '', zone, now(), known.hold && { minutes: known.minutes_before, at: known.hold.expires_at })));
   let reason = $state(untrack(() => waiver?.reason ?? ''));
 
-  function pick(customer?: Customer): void {
-    who = { ...recognised(who, customer), note: who.note };
+  let nameField: ReturnType<typeof NameField> | undefined = $state();
+
+  function pick(caller: Caller): void {
+    [who, work.problem] = [{ ...caller, note: who.note }, undefined];
+    nameField?.focus();
+  }
+  function reserveForOther(): void {
+    who.isOtherPerson = true;
+    void save();
   }
   function goBack(): void {
     const { note: _, ...taken } = $state.snapshot(who);
@@ -61,7 +68,7 @@
     const [email, phone] = [who.email.trim(), who.phone.trim()];
     const [hold = '', ...more] = dates.map((part) => part.hold.id);
     const sale = { hold, more_holds: more.length ? more : undefined, waiver: waiver && { ...waiver, reason: reason.trim() } };
-    const body = { ...sale, customer: who.customer, name: who.name.trim(), note: who.note.trim(), language: who.language, ...(email ? { email } : {}), ...(phone ? { phone } : {}), ...bodyOf(deadline, zone) };
+    const body = { ...sale, customer: who.customer, if_name_differs: ifNameDiffers(who), name: who.name.trim(), note: who.note.trim(), language: who.language, ...(email ? { email } : {}), ...(phone ? { phone } : {}), ...bodyOf(deadline, zone) };
     const reservation = await given(client.POST('/api/v1/reservations', { body }));
     updateRecord(reservation.customer, who);
     ondone(reservation);
@@ -80,17 +87,18 @@
   {#if warning}<p class="note warn">{warning}</p>{/if}
   {#if onmove}<p><button class="button" type="button" onclick={onmove}>{word('reserve.move')}</button></p>{/if}
   <div class="fields">
-    <NameField label={say('form.name')} required bind:value={() => who.name, (text) => (who = { ...renamed(who, text), note: who.note })} onpick={pick} />
+    <NameField label={say('form.name')} required bind:this={nameField} bind:value={() => who.name, (text) => (who = { ...renamed(who, text), note: who.note })} onpick={(customer) => pick(suggested(who, customer))} />
     <label class="field"><span>{say('form.phone')} <span class="dim">{say('optional')}</span></span><input type="tel" maxlength="64" autocomplete="off" bind:value={() => who.phone, (text) => setContact(who, 'phone', text)} /></label>
     <label class="field"><span>{say('form.email')} <span class="dim">{say('optional')}</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={() => who.email, (text) => setContact(who, 'email', text)} /><span class="hint">{word('reserve.email.hint')}</span></label>
     {#if who.email}<label class="field"><span>{say('language')}</span><select bind:value={who.language}>{#each Object.entries(LANGUAGES) as [code, name] (code)}<option value={code} lang={code}>{name}</option>{/each}</select></label>{/if}
   </div>
-  {#if who.customer}<Chosen id={who.customer} onremove={() => pick()} />{/if}
+  {#if who.customer}<Chosen id={who.customer} onremove={() => pick(recognised(who, undefined))} />{/if}
   {#if waiver && terms}
     <label class="field"><span>{deskWord('desk.waiver.reason')}</span><input maxlength="200" required pattern=".*\S.*" autocomplete="off" bind:value={reason} /></label>
   {/if}
   <DeadlineFields bind:deadline {dates} {zone} />
   <label class="field"><span>{word('reserve.note')} <span class="dim">{say('optional')}</span></span><input maxlength="500" autocomplete="off" bind:value={who.note} /></label>
   <CallerRecord caller={who} onanswers={(answers) => (who.answers = answers)} />
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
+  {#if work.problem?.reason === 'name-differs'}<WhoIsMeant problem={work.problem} caller={who} isReserving onpick={(customer) => pick(recognised(who, customer))} onother={reserveForOther} />
+  {:else if work.problem}<div {@attach (box) => box.scrollIntoView({ block: 'nearest' })}><Refusal problem={work.problem} /></div>{/if}
 </Confirm>

@@ -1,4 +1,4 @@
-<!-- Asks whom a membership or subscription is for, when the typed address belongs to people of another name. -->
+<!-- Asks whom a sale or reservation is for, when the typed address belongs to people of another name. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Problem } from '$lib/api/problem';
@@ -12,11 +12,12 @@
   type Props = {
     problem: Problem & { customers?: { id: string; name: string }[] };
     caller: Caller;
-    /** It must not sell, because this customer's prices may differ. */
+    isReserving?: boolean;
+    /** It must not sell, because this customer's prices may differ, nor give them the other person's phone number. */
     onpick: (customer: Customer) => void;
     onother: () => void;
   };
-  let { problem, caller, onpick, onother }: Props = $props();
+  let { problem, caller, isReserving = false, onpick, onother }: Props = $props();
   const work = new Work();
   const email = untrack(() => caller.email);
   const owners = $derived(problem.customers ?? []);
@@ -32,7 +33,7 @@
     <legend class="vh">{t('cus.who')}</legend>
     <p role="alert">
       <strong>{t('cus.who')}</strong><br />
-      {t('cus.who.owners', { email, names: list(owners.map(({ name }) => name)) })}
+      {t(isReserving ? 'cus.who.owners.reserve' : 'cus.who.owners', { email, names: list(owners.map(({ name }) => name)) })}
     </p>
     {#each owners as { id, name } (id)}
       <button class="button wide" type="button" onclick={() => work.do(async () => onpick(await readCustomer(id)))}>
@@ -41,7 +42,7 @@
     {/each}
     {#if caller.name.trim()}
       <button class="button wide" type="button" onclick={onother}>
-        {t('cus.who.other', { name: caller.name })}
+        {t(isReserving ? 'cus.who.other.reserve' : 'cus.who.other', { name: caller.name })}
       </button>
     {/if}
     {#if work.problem}<Refusal problem={work.problem} />{/if}

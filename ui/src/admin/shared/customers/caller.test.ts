@@ -9,6 +9,7 @@ import {
   recognised,
   renamed,
   setContact,
+  suggested,
   unknownCaller,
 } from './caller';
 import type { Details } from './customer';
@@ -48,6 +49,12 @@ test('a no stays when the caller turns out to be a customer, but does not pass f
   expect(ada).toMatchObject({ customer: 'cus_1', answers: [noToTexts] });
   expect(recognised(ada, { ...record({}), id: 'cus_2' }).answers).toEqual([]);
   expect(recognised(ada, undefined).answers).toEqual([]);
+});
+
+test('a suggested customer keeps a number that was typed first, but not one that was typed for another', () => {
+  const ada = suggested({ ...nobody, phone: '0123' }, { ...record({ emails: ['ada@example.org'] }), id: 'cus_1' });
+  expect(ada).toMatchObject({ customer: 'cus_1', phone: '0123', email: 'ada@example.org' });
+  expect(suggested(ada, { ...record({}), id: 'cus_2' })).toMatchObject({ phone: '', email: '' });
 });
 
 test('a yes stays while its contact detail is completed, and goes when that is replaced', () => {

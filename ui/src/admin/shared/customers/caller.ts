@@ -52,12 +52,14 @@ export function renamed(caller: Caller, name: string): Caller {
   return { ...unknownCaller(caller.language), ...typedContact(caller), name };
 }
 
+export const ifNameDiffers = (caller: Caller): 'other_person' | 'ask' =>
+  caller.isOtherPerson ? 'other_person' : 'ask';
+
 /** The caller as an order names them, if they have given any details. */
 export function buyerOf(caller: Caller): Schemas['OrderBody']['buyer'] {
   const [name, email, phone] = [caller.name.trim(), caller.email.trim(), caller.phone.trim()];
   if (!name && !email && !phone) return undefined;
-  const if_name_differs = caller.isOtherPerson ? 'other_person' : 'ask';
-  return { name, email, phone: phone || undefined, language: caller.language, if_name_differs };
+  return { name, email, phone: phone || undefined, language: caller.language, if_name_differs: ifNameDiffers(caller) };
 }
 
 /** The caller has turned out to be this customer. A no that they have just given still counts. */
@@ -65,6 +67,14 @@ export function recognised(caller: Caller, customer: Known | undefined): Caller 
   const isSamePerson = customer && (!caller.customer || caller.customer === customer.id);
   const answers = isSamePerson ? caller.answers.filter(({ granted }) => !granted) : [];
   return { ...callerFor(customer, caller.language), answers };
+}
+
+/** The clerk has picked a suggested name. What was typed for another customer does not pass to this one. */
+export function suggested(caller: Caller, customer: Known): Caller {
+  const picked = recognised(caller, customer);
+  if (caller.customer && caller.customer !== customer.id) return picked;
+  const { email, phone } = typedContact(caller);
+  return { ...picked, email: email || picked.email, phone: phone || picked.phone };
 }
 
 function isCompleted(detail: keyof Contact, before: string, now: string): boolean {
