@@ -9,6 +9,7 @@
   import type { House } from '$domain/seat-map/house';
   import RecordNotices from '$admin/customers/records/CustomerRecordNotices.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
+  import Confirm from '$admin/kit/Confirm.svelte';
   import { GROUP_PLACES_MAX } from '$admin/kit/limits';
   import type { LiveHouse } from '$admin/shared/showtimes/live-house.svelte';
   import { OwnTill } from '$admin/shared/tenders/till.svelte';
@@ -26,7 +27,7 @@
   import { forCustomer, openFor, openRenewal, setBuyer } from './customer';
   import { isOnNow } from './dates';
   import Grid from './Grid.svelte';
-  import { shortcuts } from './keys';
+  import { isText, shortcuts } from './keys';
   import { recallSale, rememberSale, type Sold } from './last-sale';
   import LastSale from './LastSale.svelte';
   import NextDates from './NextDates.svelte';
@@ -52,10 +53,11 @@
   let pay: ReturnType<typeof Pay> | undefined = $state();
   let toCollect: ReturnType<typeof ToCollect> | undefined = $state();
   let lastSale: ReturnType<typeof LastSale> | undefined = $state();
+  let reserveDialog: ReturnType<typeof Reserve> | undefined = $state();
   let last: Sold | undefined = $state.raw();
   let reserved: Schemas['Reservation'] | undefined = $state.raw();
   let lastHeight = $state(0);
-  let asks: 'reserve' | 'printer' | undefined = $state();
+  let asks: 'reserve' | 'printer' | 'over' | undefined = $state();
 
   const known = $derived(live.version > 0);
   const otherDates = $derived(`/admin/desk${sale.items.length ? '' : forCustomer(sale.buyer.customer)}`);
@@ -73,12 +75,10 @@
   }
   $effect(() => void focusGrid());
   $effect(() => {
-    if (sale.refused?.code === 'hold-expired' && asks !== 'printer') back();
-  });
-
-  // The next Enter must not sell what is left of the sale unnoticed.
-  $effect(() => {
-    if (sale.expired) grid?.focus();
+    if (sale.refused?.code !== 'hold-expired' && !sale.expired) return;
+    untrack(() => reserveDialog?.goBack());
+    // The next Enter must not sell what is left of the sale unnoticed, but the rest of a name must not become shortcuts.
+    void tick().then(() => (sale.expired || !isText(document.activeElement)) && grid?.focus());
   });
   $effect(() => {
     if (sale.saved) void untrack(() => toCollect?.load());
@@ -119,7 +119,12 @@
   function startOver(): void {
     if (sale.busy) return;
     sale.startOver();
-    void focusGrid();
+    back();
+  }
+  function askToStartOver({ target }: Event): void {
+    // In a text field, Esc may be meant for the browser's suggestions.
+    if (sale.hasEntries || (isText(target) && (sale.tickets || sale.items.length))) asks = 'over';
+    else startOver();
   }
   async function find(): Promise<void> {
     if (!sale.ready) await sale.find();
@@ -138,7 +143,7 @@
   }
 
   const onkeydown = shortcuts({
-    escape: startOver, r: reserve, a: addDate, d: () => sale.busy || go(otherDates), n: () => pay?.askName(), x: () => pay?.addLines(), m: () => seats?.chooseByHand(),
+    escape: askToStartOver, r: reserve, a: addDate, d: () => sale.busy || go(otherDates), n: () => pay?.askName(), x: () => pay?.addLines(), m: () => seats?.chooseByHand(),
     c: () => pay?.choose('cash'), k: () => pay?.choose('card'), v: () => pay?.choose('gift'), i: () => pay?.choose('invoice'), f: () => pay?.choose('free'),
     p: () => lastSale?.print(), u: () => lastSale?.undo(),
     '+1': () => seats?.takeOther(0), '+2': () => seats?.takeOther(1), '+3': () => seats?.takeOther(2),
@@ -158,7 +163,7 @@
 <div class="desk" class:many-types={types > 3} style:--last-height="{lastHeight}px" style:--types={types}>
   <form id="tickets" class="stack tickets" onsubmit={(e) => { e.preventDefault(); void find(); }}>
     <Step number={1} at={step} title={subscription?.pass ? word('desk.passes') : subscription ? subscriptions('subs.tickets') : word('desk.tickets')}>
-      <button class="button quiet" type="button" onclick={startOver}>
+      <button class="button quiet" type="button" onclick={askToStartOver}>
         {word(sale.isAllReserved ? (sale.ready && !sale.waiver ? 'desk.leave' : 'desk.reserve.discard') : 'desk.over')}<kbd aria-hidden="true">Esc</kbd>
       </button>
     </Step>
@@ -196,10 +201,12 @@
 </div>
 
 {#if asks === 'printer'}<Setup onclose={back} />
-{:else if asks === 'reserve' && sale.ready}
+{:else if asks === 'over'}
+  <Confirm title={word('desk.over.sure')} does={word('desk.over')} grave onyes={startOver} onno={() => { back(); void pay?.focus(); }}><p>{word('desk.over.more')}</p></Confirm>
+{:else if asks === 'reserve'}
   {@const parts = sale.items.map((item) => ({ ...item, startsAt: item.showtime.starts_at }))}
   {@const known = sale.items.findLast((item) => item.reservation)?.reservation}
-  <Reserve {parts} {zone} total={sale.total} terms={sale.waived} waiver={sale.waiver} {known} warning={sale.lines.length ? word('desk.lines.not_reserved') : undefined} caller={sale.buyer} ondone={onreserved} onno={(caller) => { setBuyer(sale, caller); back(); }} />
+  <Reserve bind:this={reserveDialog} draft={sale.draft} {parts} {zone} total={sale.total} terms={sale.waived} waiver={sale.waiver} {known} warning={sale.lines.length ? word('desk.lines.not_reserved') : undefined} caller={sale.buyer} ondone={onreserved} onno={(caller, draft) => { setBuyer(sale, caller); sale.draft = draft; back(); }} />
 {/if}
 
 <style>

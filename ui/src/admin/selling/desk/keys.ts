@@ -4,8 +4,11 @@ import { isLetter, letters } from '$admin/shared/navigation/shortcuts.svelte';
 /** The digit must follow `+` within this time. */
 const PAIR_MS = 1_500;
 
+/** Whether letters go into this element as text. */
+export const isText = (target: EventTarget | null): boolean => target instanceof Element && target.matches('select, input:not([type=checkbox], [type=radio], [inputmode=numeric], [inputmode=decimal])');
+
 /** `actions` are by lower-case letter, `escape`, or `+` and a digit. */
-export function shortcuts(actions: Record<string, () => unknown>): (event: KeyboardEvent) => void {
+export function shortcuts(actions: Record<string, (event: KeyboardEvent) => unknown>): (event: KeyboardEvent) => void {
   let plus = -PAIR_MS;
   return (event) => {
     // Holding Enter down must not run through a whole sale.
@@ -31,6 +34,6 @@ export function shortcuts(actions: Record<string, () => unknown>): (event: Keybo
     if (/^\d$/.test(key) && event.timeStamp - plus < PAIR_MS) [key, plus] = [`+${key}`, -PAIR_MS];
     if (!Object.hasOwn(actions, key)) return;
     event.preventDefault();
-    if (!event.repeat) actions[key]?.();
+    if (!event.repeat) actions[key]?.(event);
   };
 }

@@ -55,8 +55,9 @@ async function readHeld(item: Item): Promise<Item[]> {
   if (hold.order) rememberSale({ order: { id: hold.order }, isRenewal: item.isRenewal });
   if (hold.state !== 'active') return [];
   skew.learn(hold.now ?? new Date(now()).toISOString());
-  // A subscription's hold cannot change, and the stored one has the season's own seats.
-  return [hold.package ? item : { ...item, hold: { ...item.hold, ...hold, token: item.hold.token } }];
+  // Only the deadline of a subscription's hold can change, and the stored one has the season's own seats.
+  const changes = hold.package ? { expires_at: hold.expires_at } : hold;
+  return [{ ...item, hold: { ...item.hold, ...changes, token: item.hold.token } }];
 }
 
 export const hasStoredSale = (): boolean => !!visit.get(key());

@@ -1,16 +1,18 @@
 //! One sale at the desk, from the numbers typed to the order: what is asked for, what is held, and how it is paid.
 import { onMount, untrack } from 'svelte';
+import { on } from 'svelte/events';
 import { client, given, type Schemas } from '$lib/api/client';
 import { now } from '$lib/api/now.svelte';
 import { Once } from '$lib/api/idempotency';
 import { problemOf } from '$lib/api/problem';
 import { language } from '$lib/i18n/words.svelte';
-import { buyerOf, type Caller, callerOf, getsRecord, hasDetails, unknownCaller } from '$admin/shared/customers/caller';
+import { buyerOf, type Caller, callerOf, getsRecord, hasDetails, typedContact, unknownCaller } from '$admin/shared/customers/caller';
 import { updateRecord } from '$admin/customers/records/record-updates.svelte';
 import { Latest } from '$admin/kit/latest';
 import { bodyOf, joinedIn, type Obstacle, obstacleOf, type WantedLine } from '$admin/shared/order-lines/wanted-lines';
 import { boxOfficePayment } from '$admin/shared/tenders/box-office-payment';
 import { Payment } from '$admin/shared/tenders/payment.svelte';
+import type { Draft } from '$admin/selling/reservations/deadline';
 import { withSeasonSeats } from '$admin/subscriptions/packages/as-showtime';
 import { pathOf, type Subscription } from '$admin/shared/subscriptions/subscription';
 import { sumOf, typedOf } from '$admin/shared/desk/basket';
@@ -19,13 +21,13 @@ import { spacesFor } from './companions';
 import { isOnNow } from './dates';
 import { type Alternative, chosenAt } from './finding';
 import { orderOf, samePlaces } from './holds';
-import { dropItem, extendItems, keepBuyer, keepItem, linesWith, openDesk, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from '$admin/shared/desk/sale-items.svelte';
+import { dropItem, endsSoon, extendItems, keepBuyer, keepItem, linesWith, openDesk, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from '$admin/shared/desk/sale-items.svelte';
 import type { Sold } from './last-sale';
 import { SaleMember } from './member.svelte';
 import { SaleQuestions } from './questions.svelte';
 import { lifting, needed } from '$admin/shared/desk/overrides';
 import { ticketsIn } from '$admin/shared/desk/places';
-import { agreedTerms, readTogether } from './linked-reservations';
+import { agreedTerms, readReserved, readTogether } from './linked-reservations';
 
 type Hold = Schemas['Hold'];
 
@@ -36,6 +38,8 @@ const nobody = () => unknownCaller(language());
 /** Create it while a component is initialised. When that goes, this date's seats stay in the sale until their time is up. */
 export class Sale extends Choice {
   buyer = $state(nobody());
+  /** What was entered under Reserve, while that dialog is closed. */
+  draft: Draft | undefined = $state.raw();
   /** The note that could not be added to the last sale. */
   lostNote = $state('');
   /** Whether credit was taken out of the payment because the customer changed. */
@@ -61,6 +65,8 @@ export class Sale extends Choice {
   #once = new Once();
   #releasing: Promise<unknown> = Promise.resolve();
   #gone = false;
+  /** Whether the clerk has touched the page since the holds got their time. */
+  #isAttended = false;
 
   constructor(desk: Desk) {
     super(desk);
@@ -84,9 +90,11 @@ export class Sale extends Choice {
       }
       if (saleItems().length) Object.assign(this.payment, wholeSale.payment);
       const clock = setInterval(() => this.#tick(), TICK_MS);
+      const stops = ['keydown', 'pointerdown', 'input'].map((type) => on(window, type, () => (this.#isAttended = true), { capture: true }));
       openDesk.release = () => this.#release();
       return () => {
         clearInterval(clock);
+        for (const stop of stops) stop();
         this.#gone = true;
         if (!this.busy) this.#leave();
       };
@@ -191,6 +199,14 @@ export class Sale extends Choice {
   get needsName(): boolean {
     return this.hasSubscription || this.isJoining || this.payment.way === 'free' || !!this.waived?.free_places || this.payment.tenders.some(({ method }) => method === 'invoice');
   }
+  /** Whether starting again would lose more than numbers. What a reservation has stays with it. */
+  get hasEntries(): boolean {
+    const { buyer, payment, draft } = this;
+    const reserved = this.items.flatMap(({ reservation }) => reservation ?? []);
+    const isNew = (key: 'name' | 'note', text = '') => !!text.trim() && !reserved.some((one) => one[key] === text);
+    const texts = [...Object.values(typedContact(buyer)), ...Object.values(wholeSale.answers), payment.reference, wholeSale.terms?.reason];
+    return isNew('name', buyer.name) || isNew('note', draft?.note) || texts.some(Boolean) || [buyer.answers, payment.parts, this.lines].some(({ length }) => length);
+  }
   changeBuyer(buyer: Caller): void {
     // One customer's credit must not pay for another.
     if (this.buyer.customer !== buyer.customer && this.payment.removeCredit()) this.hasLostCredit = true;
@@ -229,6 +245,7 @@ export class Sale extends Choice {
       });
       // The time in the answer to a change may be that of an earlier attempt.
       if (!held) skew.learn(hold.now ?? new Date(now()).toISOString());
+      if (!held && !this.others.length) this.#isAttended = false;
       this.member.notePriced(hold, who);
       this.#take({ ...hold, token: hold.token ?? held?.token ?? null });
       this.saved = !!this.reservation;
@@ -278,7 +295,7 @@ export class Sale extends Choice {
     if (this.held) keepItem(this.#item(this.held));
     wholeSale.isOnlyOpened = false;
     this.busy = true;
-    await extendItems();
+    await extendItems(this.items);
     this.busy = false;
     return true;
   }
@@ -312,6 +329,7 @@ export class Sale extends Choice {
     if (this.held && this.held.id !== reservation.hold.id) this.remove(this.#item(this.held));
     if (wholeSale.isOnlyOpened && !this.held) this.#resetPayment();
     this.changeBuyer(callerOf(reservation, reservation.language || language()));
+    this.draft = undefined;
     this.#load(reservation.hold, reservation);
     for (const item of together) {
       // A sale has one hold for each performance.
@@ -359,9 +377,23 @@ export class Sale extends Choice {
       const own = items.find(({ hold }) => hold.token);
       const order = own && (await orderOf(own.hold));
       if (order) await this.#sold({ order });
-      else this.refused = problemOf(error);
+      else {
+        const problem = problemOf(error);
+        if (problem.reason === 'tenders-differ' || problem.reason === 'not-free') await this.#readReservations();
+        this.refused = problem;
+      }
     }
     this.busy = false;
+  }
+
+  /** A colleague may have changed them since they were opened here. */
+  async #readReservations(): Promise<void> {
+    for (const { hold, showtime, buyer } of this.items.filter(({ reservation }) => reservation)) {
+      const [item] = await readReserved(hold.id).catch(() => []);
+      if (item && showtime.id === this.desk.showtime.id) this.#load(item.hold, item.reservation);
+      else if (item) keepItem({ ...item, buyer });
+    }
+    this.#itemsChanged();
   }
 
   /** Takes a date out of the sale and lets go of its seats. A reservation stays as it is. */
@@ -398,7 +430,7 @@ export class Sale extends Choice {
   finish(): void {
     for (const { showtime } of this.others) dropItem(showtime.id);
     this.#clearDate();
-    this.refused = this.expired = undefined;
+    this.refused = this.expired = this.draft = undefined;
     [this.lostNote, this.buyer] = ['', nobody()];
     [wholeSale.terms, wholeSale.isOnlyOpened, wholeSale.lines, wholeSale.answers] = [undefined, false, [], {}];
     this.#itemsChanged();
@@ -485,6 +517,10 @@ export class Sale extends Choice {
 
   async #tick(): Promise<void> {
     this.left = timeLeft(this.items);
+    if (this.#isAttended && !this.busy && this.items.some(endsSoon)) {
+      this.#isAttended = false;
+      void extendItems(this.items);
+    }
     // A reservation may have been extended elsewhere: the server decides when it is sold.
     const lapsed = this.items.find((item) => timeLeft([item]) === 0);
     if (!lapsed || this.busy) return;
@@ -493,6 +529,8 @@ export class Sale extends Choice {
     this.busy = false;
     if (order) return this.#sold({ order });
     if (lapsed.showtime.id === this.desk.showtime.id) {
+      // The customer has been told these seats, and the names on the tickets belong to them.
+      if (this.hold) this.chosen = this.heldSeats;
       this.#forgetHold();
       this.refused = { code: 'hold-expired', status: 410 };
     } else {

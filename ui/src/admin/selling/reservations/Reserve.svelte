@@ -17,7 +17,7 @@
   import { placesIn, ticketsIn } from '$admin/shared/desk/places';
   import { word as deskWord } from 'texts:admin-desk';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { bodyOf, type Dated, deadlineOf, isAhead } from './deadline';
+  import { bodyOf, type Dated, deadlineOf, type Draft, isAhead } from './deadline';
   import DeadlineFields from './ReservationDeadlineFields.svelte';
   import { termsText } from './waivers';
   import { word } from 'texts:admin-reservations';
@@ -35,20 +35,22 @@
     known?: Partial<Reservation>;
     /** What the desk has taken down so far. */
     caller?: Caller;
+    /** What was entered when the dialog was last open. */
+    draft?: Draft;
     warning?: string;
     ticketsLink?: string;
     onmove?: () => void;
     ondone: (reservation: Reservation) => void;
     /** Gets what has been taken down here, so that the desk can keep it. */
-    onno: (caller: Caller) => void;
+    onno: (caller: Caller, draft: Draft) => void;
   };
-  let { parts, zone, total, terms, waiver, known = {}, caller, warning, ticketsLink, onmove, ondone, onno }: Props = $props();
+  let { parts, zone, total, terms, waiver, known = {}, caller, draft, warning, ticketsLink, onmove, ondone, onno }: Props = $props();
   const dates = $derived(parts.toSorted((a, b) => a.startsAt.localeCompare(b.startsAt)));
   const tickets = $derived(parts.reduce((sum, { hold }) => sum + ticketsIn(hold), 0));
   const work = new Work();
-  let who = $state(untrack(() => ({ ...(caller ?? callerOf(known, known.language ?? language())), note: known.note ?? '' })));
-  let deadline = $state(untrack(() => deadlineOf(dates[0]?.startsAt ?? '', zone, now(), known.hold && { minutes: known.minutes_before, at: known.hold.expires_at })));
-  let reason = $state(untrack(() => waiver?.reason ?? ''));
+  let who = $state(untrack(() => ({ ...(caller ?? callerOf(known, known.language ?? language())), note: draft?.note ?? known.note ?? '' })));
+  let deadline = $state(untrack(() => draft?.deadline ?? deadlineOf(dates[0]?.startsAt ?? '', zone, now(), known.hold && { minutes: known.minutes_before, at: known.hold.expires_at })));
+  let reason = $state(untrack(() => waiver?.reason || draft?.reason || ''));
 
   let nameField: ReturnType<typeof NameField> | undefined = $state();
 
@@ -60,9 +62,9 @@
     who.isOtherPerson = true;
     void save();
   }
-  function goBack(): void {
-    const { note: _, ...taken } = $state.snapshot(who);
-    onno(taken);
+  export function goBack(): void {
+    const { note, ...taken } = $state.snapshot(who);
+    onno(taken, { note, deadline: $state.snapshot(deadline), reason });
   }
   const save = () => work.do(async () => {
     const [email, phone] = [who.email.trim(), who.phone.trim()];

@@ -4,6 +4,9 @@ import { later, minutesBetween, momentOf, wallOf } from '$admin/kit/time/wall';
 /** As the form has it. `wall` is in the venue's time. */
 export type Deadline = { by: 'start' | 'date'; minutes: number | null; wall: string };
 
+/** What the form has besides the customer. */
+export type Draft = { note: string; deadline: Deadline; reason: string };
+
 /** An hour before the show, or less when that has passed. */
 const USUAL_MINUTES = [60, 30, 15, 0];
 

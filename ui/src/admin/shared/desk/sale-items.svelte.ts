@@ -41,6 +41,9 @@ export const wholeSale: {
 /** The desk that is on the screen has a hold which is not among the items. */
 export const openDesk: { release?: () => Promise<unknown> } = {};
 
+const USUAL_HOLD_SECONDS = 300;
+const EXTENDING_MS = 10_000;
+
 let items: SaleItem[] = $state.raw([]);
 /** Whether the clerk has left the sale since it was last shown, other than to add a performance. */
 let isLeft = $state(false);
@@ -93,14 +96,18 @@ export function timeLeft(all: SaleItem[]): number | undefined {
   return times.length ? Math.min(...times) : undefined;
 }
 
-/** Gives the clerk the full time again for the next date. A hold that cannot be extended keeps its deadline. */
-export async function extendItems(): Promise<void> {
-  const extend = async ({ hold, showtime }: SaleItem) => {
+/** Whether a hold is in the last fifth of its time, or has too little left for a slow request. */
+export function endsSoon(item: SaleItem): boolean {
+  const fifthMs = ((item.showtime.hold_ttl_seconds ?? USUAL_HOLD_SECONDS) * 1_000) / 5;
+  return (timeLeft([item]) ?? Infinity) < Math.max(fifthMs, EXTENDING_MS);
+}
+
+/** Gives the clerk the full time again. A hold that cannot be extended keeps its deadline. */
+export async function extendItems(all: SaleItem[]): Promise<void> {
+  const extend = async ({ hold }: SaleItem) => {
     const params = { path: { hold: hold.id } };
-    const { expires_at, extensions_left } = await given(client.POST('/api/v1/holds/{hold}/extend', { params }));
-    const item = saleItem(showtime.id);
-    if (item?.hold.id === hold.id) keepItem({ ...item, hold: { ...item.hold, expires_at, extensions_left } });
+    // The desk would take a new object for other seats, and move the focus while the clerk is typing.
+    hold.expires_at = (await given(client.POST('/api/v1/holds/{hold}/extend', { params }))).expires_at;
   };
-  const extendable = saleItems().filter(({ hold, reservation }) => !reservation && hold.extensions_left > 0);
-  await Promise.allSettled(extendable.map(extend));
+  await Promise.allSettled(all.filter(({ reservation }) => !reservation).map(extend));
 }
