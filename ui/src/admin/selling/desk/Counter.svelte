@@ -9,6 +9,7 @@
   import type { House } from '$domain/seat-map/house';
   import RecordNotices from '$admin/customers/records/CustomerRecordNotices.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
+  import { letters } from '$admin/shared/navigation/shortcuts.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
   import { GROUP_PLACES_MAX } from '$admin/kit/limits';
   import type { LiveHouse } from '$admin/shared/showtimes/live-house.svelte';
@@ -160,11 +161,11 @@
   {#if !sale.hasSubscription}<button class="button" type="button" disabled={(!sale.ready && !sale.tickets) || sale.isJoining} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.isAllReserved ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>{/if}{/if}
 </Head>
 
-<div class="desk" class:many-types={types > 3} style:--last-height="{lastHeight}px" style:--types={types}>
+<div class="desk" class:many-types={types > 3} class:no-letters={!letters.on} style:--last-height="{lastHeight}px" style:--types={types}>
   <form id="tickets" class="stack tickets" onsubmit={(e) => { e.preventDefault(); void find(); }}>
     <Step number={1} at={step} title={subscription?.pass ? word('desk.passes') : subscription ? subscriptions('subs.tickets') : word('desk.tickets')}>
       <button class="button quiet" type="button" onclick={askToStartOver}>
-        {word(sale.isAllReserved ? (sale.ready && !sale.waiver ? 'desk.leave' : 'desk.reserve.discard') : 'desk.over')}<kbd aria-hidden="true">Esc</kbd>
+        {word(sale.isAllReserved ? (sale.ready && !sale.waiver ? 'desk.leave' : 'desk.reserve.discard') : 'desk.over')}<kbd class="always" aria-hidden="true">Esc</kbd>
       </button>
     </Step>
     {#if subscription && !isSoldAtDesk(subscription)}<div class="note warn"><p><strong>{subscription.pass ? word('desk.pass.off') : subscriptions('subs.problem')}</strong><br />{subscription.problem ?? (subscription.state === 'on_sale' && subscription.sale === 'unavailable' ? subscriptions('subs.problem.other') : '')}</p></div>
@@ -214,6 +215,8 @@
   /* The tickets' column has room for the name of a price and a field for each ticket type, unless the plan would get too narrow. */
   .desk { --tickets: min(10rem + var(--types) * 4.75rem, 100% - 41rem); flex: 1; display: grid; grid-template: 'tickets seats pay' auto 'collect seats pay' 1fr 'last last last' auto / minmax(var(--tickets), 1fr) minmax(0, 1.15fr) 21.75rem; margin: calc(-1 * var(--gap)) calc(-1 * var(--gutter)) 0; }
   .desk > * { padding: var(--s4) var(--gutter); }
+  /* A letter is shown only while it is a shortcut, as `keys.ts` decides. */
+  :global(main:has(> .no-letters, > .desk :is(select, [role='grid'] *, input:not([type='checkbox'], [type='radio'], [inputmode='numeric'], [inputmode='decimal'], [data-keys])):focus) kbd:not(.always, .keys *)), :global(main:has(> .desk) :disabled kbd) { visibility: hidden; }
   .tickets { grid-area: tickets; }
   .seats { grid-area: seats; gap: var(--s3); border-inline-start: 1px solid var(--hair); }
   .pay { grid-area: pay; border-inline-start: 1px solid var(--hair); background: var(--card); }

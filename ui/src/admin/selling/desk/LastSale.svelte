@@ -32,6 +32,7 @@
   import { placesIn } from '$admin/shared/desk/places';
   import type { Sold } from './last-sale';
   import { word } from 'texts:admin-desk';
+  import { word as paying } from 'texts:admin-paying';
 
   /** Created again for each sale. `onback` is called when a dialog has closed. */
   let { sold, zone, onback }: { sold: Sold; zone: string; onback: () => void } = $props();
@@ -44,6 +45,7 @@
   const stands = $derived(order.tickets.some((ticket) => ticket.state === 'valid'));
   const [due] = $derived(refundsDue(order));
   const total = $derived(money({ ...order.total, amount: order.payments[0]?.kind === 'comp' ? 0 : order.total.amount + (order.rounding?.amount ?? 0) }));
+  const ways = $derived([...new Set(order.payments.flatMap(({ kind }) => (kind ? paying(`tender.${kind === 'comp' ? 'free' : kind}`) : [])))].join(' + '));
 
   const [cards, singles] = $derived([order.season_tickets?.length ?? 0, singleTickets(order.tickets)]);
   const isPass = $derived(!!order.season_tickets?.every(({ pass }) => pass));
@@ -90,7 +92,7 @@
   <span class="sign" class:ok={stands} aria-hidden="true">{stands ? '✓' : '×'}</span>
   <span><a href="/admin/order/{order.id}"><Filled text={word(stands ? 'desk.last' : 'desk.undone')} time={time(order.placed_at, zone)} /></a>:
     <strong data-reference><Exact text={order.booking_reference} /></strong>,
-    <strong>{count}, <Exact text={total} /></strong>, <Exact text={placesIn(withSeasonSeatsOnce(order), 1)} />{#if stands && sold.change}, <strong><Filled text={word('desk.change')} amount={money({ ...order.total, amount: sold.change })} /></strong>{/if}
+    <strong>{count}, <Exact text={total} />{#if ways}, <span data-ways>{ways}</span>{/if}</strong>, <Exact text={placesIn(withSeasonSeatsOnce(order), 1)} />{#if stands && sold.change}, <strong><Filled text={word('desk.change')} amount={money({ ...order.total, amount: sold.change })} /></strong>{/if}
     {#if inside}<span class="tag ok" data-let-in>{word('desk.let_in', { n: inside })}</span>{/if}</span>
 </p>
 {#if stands}

@@ -101,7 +101,7 @@
     if (sale.refused) foot?.scrollIntoView({ block: 'nearest' });
   });
   export const focus = () => tenders?.focus();
-  export const choose = (way: Way) => sale.busy || tenders?.choose(way);
+  export const choose = (way: Way) => sale.busy || tenders?.choose(way, true);
   export function addLines(): void {
     if (!offer || sale.busy) return;
     linesOffer.refresh();
@@ -192,11 +192,11 @@
   <!-- Not `disabled`: the focus would be lost while the request is under way. -->
   <div class="next" class:at-door={letsInFirst} bind:offsetHeight={nextHeight}>
     {#if ready}
-      <button class="button main big wide" aria-disabled={isBlocked}>{letsInFirst ? letInText : sellText}<kbd aria-hidden="true">↵</kbd></button>
+      <button class="button main big wide" aria-disabled={isBlocked}>{letsInFirst ? letInText : sellText}<kbd class="always" aria-hidden="true">↵</kbd></button>
       {#if sale.admitsTo}<button class="button wide" type="button" aria-disabled={isBlocked} onclick={(e) => e.currentTarget.form?.reportValidity() && sell(!letsInFirst)}>{letsInFirst ? sellText : letInText}</button>{/if}
       {#if isOverLimit}<button class="button wide" type="button" disabled={sale.busy} onclick={() => sale.sell(true)}>{word('desk.beyond')}</button>{/if}
     {:else}
-      <button class="button main big wide" form="tickets" aria-disabled={sale.busy || !canFind}>{word(sale.reservation ? 'desk.reserve.save' : sale.held ? 'desk.update' : sale.desk.house.count ? 'desk.find' : 'desk.continue')}<kbd aria-hidden="true">↵</kbd></button>
+      <button class="button main big wide" form="tickets" aria-disabled={sale.busy || !canFind}>{word(sale.reservation ? 'desk.reserve.save' : sale.held ? 'desk.update' : sale.desk.house.count ? 'desk.find' : 'desk.continue')}<kbd class="always" aria-hidden="true">↵</kbd></button>
       {#if !sale.tickets}<p class="dim small">{word(sale.reservation ? 'desk.reserve.empty' : 'desk.find.hint')}</p>{/if}
     {/if}
   </div>

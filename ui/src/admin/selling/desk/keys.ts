@@ -18,7 +18,7 @@ export function shortcuts(actions: Record<string, (event: KeyboardEvent) => unkn
     // Autofill sends events without a key.
     let key = event.key?.toLowerCase() ?? '';
     const field = target instanceof HTMLInputElement ? target : undefined;
-    const inNumber = letters.on && !!field?.matches('[inputmode=numeric], [inputmode=decimal]');
+    const inNumber = letters.on && !!field?.matches('[inputmode=numeric], [inputmode=decimal], [data-keys]');
     if (key === 'escape' ? field?.type === 'search' && field.value : !inNumber && !isLetter(event)) return;
     if (inNumber && (key === 'g' || key === '/')) {
       // These belong to the frame, which ignores keys in fields.

@@ -16,6 +16,8 @@
       `isRestLarge` is false where the page itself shows in large type what is left to take. */
   let { payment, keys = {}, change = true, isRestLarge = true }: { payment: Payment; keys?: Partial<Record<Way, string>>; change?: boolean; isRestLarge?: boolean } = $props();
   let box: HTMLElement | undefined = $state();
+  /** A shortcut has put the focus in the field for the receipt number, so until that is used, the next letter may be one too. */
+  let isByKey = $state(false);
 
   const out = $derived(payment.terms.out);
   const show = (amount: number) => money({ amount, currency: payment.currency });
@@ -31,7 +33,8 @@
     if (field !== document.activeElement) field?.setSelectionRange(0, field.value.length);
     ((payment.gift && !payment.splitting ? undefined : field) ?? box?.closest('form')?.querySelector<HTMLElement>('button:not([type])'))?.focus();
   }
-  export function choose(way: Way): void {
+  export function choose(way: Way, byKey = false): void {
+    isByKey = byKey && way === 'card';
     if (way !== payment.way) payment.choose(way);
     void focus();
   }
@@ -69,7 +72,7 @@
   {:else if payment.way === 'register'}
     <label class="field"><span>{word('tender.register.reference')}</span><input data-first maxlength="64" autocomplete="off" spellcheck="false" bind:value={payment.reference} /></label>
   {:else if payment.way === 'gift' || payment.way === 'card' || payment.way === 'transfer'}
-    <label class="field"><span>{word(`tender.${payment.way}.reference`)} <span class="dim">{say('optional')}</span></span><input data-first={payment.splitting ? undefined : ''} maxlength="64" autocomplete="off" spellcheck="false" bind:value={payment.reference} />
+    <label class="field"><span>{word(`tender.${payment.way}.reference`)} <span class="dim">{say('optional')}</span></span><input data-first={payment.splitting ? undefined : ''} data-keys={isByKey ? '' : undefined} maxlength="64" autocomplete="off" spellcheck="false" bind:value={payment.reference} oninput={() => (isByKey = false)} onpointerdown={() => (isByKey = false)} />
       {#if payment.way !== 'transfer'}<span class="hint">{word(payment.way === 'gift' ? 'tender.gift.new' : out ? 'tender.card.hint.out' : 'tender.card.hint')}</span>{/if}</label>
   {/if}
 
