@@ -169,7 +169,7 @@
   {#if sale.hasLostCredit && !payment.parts.some(({ method }) => method === 'gift')}<p class="note warn" role="alert">{word('desk.credit.lost')}</p>{/if}
   {#if ready}<Tenders bind:this={tenders} {payment} keys={KEYS} isRestLarge={false} />{/if}
   {#if ready && sale.obstacle}<p class="note warn" role="alert" data-obstacle>{linesWord(`sell.refused.${sale.obstacle}`)}</p>{/if}
-  {#if ready && payment.cash && sale.desk.till.current && !sale.desk.till.current.till}<p class="note warn small" data-no-till>{word('desk.no_till')}</p>{/if}
+  {#if ready && payment.cash && sale.desk.till.current?.required === false && !sale.desk.till.current.till}<p class="note warn small" data-no-till>{word('desk.no_till')}</p>{/if}
   {#if ready && asked.length}<Answers events={asked} isHurried={letsInFirst} />{/if}
   {#if ready}<Waiver {sale} {tickets} />{/if}
   {#if ready && sale.isAllReserved && sale.waiver}<button class="button" type="button" onclick={onreserve}>{word('desk.reserve.save')}</button>{/if}

@@ -10,6 +10,7 @@
   import GiftCode from './GiftCode.svelte';
   import type { Payment } from './payment.svelte';
   import { isOpen, type Way } from './tenders';
+  import TillRequired from './TillRequiredNotice.svelte';
   import { word } from 'texts:admin-paying';
 
   /** `keys` are the shortcuts to show; the page handles them. `change` is whether to ask for the cash that was given.
@@ -97,6 +98,7 @@
       </div>
     {/if}
   {/if}
+  {#if payment.cash && payment.terms.till.isMissing(payment.currency)}<TillRequired till={payment.terms.till} />{/if}
   {#if payment.missing === 'over' || payment.missing === 'gift_short'}<p class="note warn" role="alert">{word(`tender.missing.${payment.missing}`)}</p>
   {:else if payment.missing}<p class="dim small">{word(`tender.missing.${payment.missing}`)}</p>{/if}
 </div>

@@ -10,7 +10,7 @@ export class OwnTill {
     onMount(() => void this.load());
   }
 
-  /** A failure keeps what was known: selling works without a till. */
+  /** A failure keeps what was known, and the server decides. */
   async load(): Promise<void> {
     this.current = await given(client.GET('/api/v1/tills/current')).catch(() => this.current);
   }
@@ -19,6 +19,11 @@ export class OwnTill {
   of(currency: string): Schemas['Till'] | undefined {
     const till = this.current?.till;
     return till?.currency === currency ? till : undefined;
+  }
+
+  /** Whether the server would refuse cash in this currency. */
+  isMissing(currency: string): boolean {
+    return !!this.current?.required && !this.of(currency);
   }
 
   step(currency: string): number {
