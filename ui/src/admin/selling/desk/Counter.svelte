@@ -170,13 +170,14 @@
     </Step>
     {#if subscription && !isSoldAtDesk(subscription)}<div class="note warn"><p><strong>{subscription.pass ? word('desk.pass.off') : subscriptions('subs.problem')}</strong><br />{subscription.problem ?? (subscription.state === 'on_sale' && subscription.sale === 'unavailable' ? subscriptions('subs.problem.other') : '')}</p></div>
     {:else if showtime.state !== 'on_sale' && showtime.state !== 'closed'}<div class="note warn"><p>{word('desk.off')}</p></div>{/if}
+    {#if sale.reservation}<div class="note reserved"><p><strong>{word('desk.reserved.for', { name: sale.reservation.name })}</strong>{#if sale.reservation.note}<br />{sale.reservation.note}{/if}<span role="status">{#if sale.saved && !sale.waiver}<br />{word('desk.reserve.saved')}{/if}</span></p></div>{/if}
     {#if sale.isRenewal}<div class="note"><p>{subscriptions('subs.desk.renewal')}</p></div>{/if}
     {#if sale.hasOtherCurrency}<div class="note warn"><p>{word('desk.currency')}</p></div>{/if}
     <Grid bind:this={grid} {sale} {known} />
     {#if sale.member.schemes.length || sale.isPresale}{#await import('./DeskBenefitsNotice.svelte') then { default: Benefits }}<Benefits {sale} />{/await}{/if}
     {#each sale.overrides as override (override)}
       {@const opens = showtime.on_sale_from ?? ''}
-      <label class="note warn check override"><input type="checkbox" value={override} bind:group={sale.allowed} onchange={() => { if (sale.refused?.code === 'not-on-sale') sale.refused = undefined; }} /><span><strong>{word(`desk.override.${override}`)}</strong><br />
+      <label class="note warn check override" data-override={override}><input type="checkbox" value={override} bind:group={sale.allowed} onchange={() => { if (sale.refused?.code === 'not-on-sale') sale.refused = undefined; }} /><span><strong>{word(`desk.override.${override}`)}</strong><br />
         {word(`desk.override.${override}.more`, { when: `${dayShort(opens, zone)}, ${time(opens, zone)}`, limit: showtime.max_places_per_order ?? GROUP_PLACES_MAX, most: GROUP_PLACES_MAX })} {word('desk.override.log')}</span></label>
       {#if override === 'before_sale' && showtime.presales?.length}{#await import('$admin/catalogue/presales/PresaleSummary.svelte') then { default: Presales }}<div><Presales of={showtime} {zone} /><div class="small dim">{word('desk.presales')}</div></div>{/await}{/if}
     {/each}
@@ -188,7 +189,7 @@
     <button hidden aria-label={word('desk.find')}></button>
   </form>
   <div class="stack seats"><Seats bind:this={seats} {sale} {live} {step} /></div>
-  <div class="pay"><Pay bind:this={pay} {sale} {step} onreserve={reserve} onremoved={() => grid?.focus()} /></div>
+  <div class="pay"><Pay bind:this={pay} {sale} {step} {lastHeight} onreserve={reserve} onremoved={() => grid?.focus()} /></div>
   <div class="stack collect">{#if subscription}<Dates {dates} />{:else}<ToCollect bind:this={toCollect} showtime={showtime.id} current={sale.reservation?.hold.id} wanted={new URLSearchParams(here.query).get('collect')} oncollect={collect} />{/if}</div>
   <div class="last" bind:offsetHeight={lastHeight}>
     <RecordNotices onback={focusGrid} />
@@ -221,7 +222,8 @@
   .seats { grid-area: seats; gap: var(--s3); border-inline-start: 1px solid var(--hair); }
   .pay { grid-area: pay; border-inline-start: 1px solid var(--hair); background: var(--card); }
   .collect { grid-area: collect; gap: var(--s2); border-block-start: 1px solid var(--hair); }
-  .override { align-items: start; margin: 0; }
+  .reserved { margin: 0; overflow-wrap: anywhere; }
+  .override { align-items: start; margin: 0; scroll-margin-block: 6rem calc(var(--last-height) + var(--s3)); }
   .override input { margin-block-start: 0.2rem; }
   .promo { display: grid; grid-template-columns: auto minmax(0, 1fr); align-items: center; gap: var(--s3); color: var(--ink-2); }
   .promo input { color: var(--ink); }

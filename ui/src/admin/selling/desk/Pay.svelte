@@ -1,6 +1,6 @@
 <!-- The third column: the bill, the payment, and the button for the next step. -->
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { meta } from '$lib/api/client';
   import type { Problem } from '$lib/api/problem';
   import { dayShort, languageName, time } from '$lib/i18n/format';
@@ -35,13 +35,16 @@
   import Waiver from './WaiverFields.svelte';
   import { word } from 'texts:admin-desk';
 
-  let { sale, step, onremoved, onreserve }: { sale: Sale; step: number; onremoved: () => void; onreserve: () => void } = $props();
+  let { sale, step, lastHeight, onremoved, onreserve }: { sale: Sale; step: number; lastHeight: number; onremoved: () => void; onreserve: () => void } = $props();
   const KEYS = { cash: 'C', register: 'C', card: 'K', gift: 'V', invoice: 'I', free: 'F' };
   let tenders: ReturnType<typeof Tenders> | undefined = $state();
   let name: ReturnType<typeof NameField> | undefined = $state();
-  let foot: HTMLElement | undefined = $state();
-  /** A longer bill would leave no room for the payment if it stayed on the screen. */
-  const BILL_SHARE_MAX = 0.45;
+  let next: HTMLElement | undefined = $state();
+  let paying: HTMLElement | undefined = $state();
+  /** In pixels: the last line of the bill, and the least and the usual room for the customer's details to scroll in. */
+  const [TOTAL, DETAILS_MIN, DETAILS] = [60, 110, 220];
+  let formHeight = $state(0);
+  let payingHeight = $state(0);
   let nextHeight = $state(0);
   let billHeight = $state(0);
   let windowHeight = $state(innerHeight);
@@ -52,6 +55,10 @@
     if (head) observer.observe(head);
     return () => observer.disconnect();
   });
+  /** What is left for the bill and the details while the payment and the button stay on the screen. */
+  const room = $derived(windowHeight - headHeight - lastHeight - nextHeight - (sale.ready ? payingHeight : 0));
+  const isRoomy = $derived(room >= TOTAL + DETAILS_MIN);
+  const billShown = $derived(Math.min(billHeight, Math.max(TOTAL, room - DETAILS)));
   let naming = $state(false);
   let typedOffer: { hasUnseenOffer: () => Promise<boolean> } | undefined = $state();
   let isAdding = $state(false);
@@ -93,12 +100,26 @@
         // New prices can arrive while the clerk is typing who the customer is.
         if (!document.activeElement?.matches('[role=combobox], [type=tel], [type=email]')) tenders?.focus();
         // A member's prices arrive after they were picked, and the new total must not be scrolled out of sight.
-        if (hold === sale.repriced) scrollTo(0, 0);
+        if (hold === sale.repriced) showFromTop();
       });
     }
   });
+  /** Whatever grows above or below the payment must not hide it. On a phone, it scrolls like everything else. */
+  function showPayment(): void {
+    if (paying && getComputedStyle(paying).position === 'sticky') paying.scrollIntoView({ block: 'nearest' });
+  }
+  function showFromTop(): void {
+    scrollTo(0, 0);
+    showPayment();
+  }
   $effect(() => {
-    if (sale.refused) foot?.scrollIntoView({ block: 'nearest' });
+    if (formHeight && room) untrack(showPayment);
+  });
+  $effect(() => {
+    if (!sale.refused || sale.refused.reason === 'name-differs') return;
+    next?.scrollIntoView({ block: 'nearest' });
+    const override = lifting(sale.refused);
+    if (override) document.querySelector(`[data-override=${override}]`)?.scrollIntoView({ block: 'nearest' });
   });
   export const focus = () => tenders?.focus();
   export const choose = (way: Way) => sale.busy || tenders?.choose(way, true);
@@ -117,7 +138,7 @@
   });
   function pick(buyer: Caller): void {
     setBuyer(sale, buyer);
-    scrollTo(0, 0);
+    showFromTop();
     void focus();
   }
   async function sell(letsIn: boolean): Promise<void> {
@@ -137,12 +158,11 @@
 </script>
 
 <svelte:window onresize={() => (windowHeight = innerHeight)} />
-<form class="stack" style:--head-height="{headHeight}px" style:--next-height="{nextHeight}px" style:--bill-height="{billHeight}px" onsubmit={(e) => { e.preventDefault(); void sell(letsInFirst); }}>
+<form class="stack" style:--head-height="{headHeight}px" style:--next-height="{nextHeight}px" style:--bill-height="{billHeight}px" style:--bill-shown="{billShown}px" style:--paying-height="{payingHeight}px" class:roomy={isRoomy} bind:offsetHeight={formHeight} onsubmit={(e) => { e.preventDefault(); void sell(letsInFirst); }}>
   <Step number={3} at={step} title={word('desk.pay')}>
     <button class="button quiet" type="button" onclick={askName}>{word('desk.name')}<kbd aria-hidden="true">N</kbd></button>
   </Step>
   {#if meta('closed').length}<p class="note warn" role="status">{word(meta('closed')[0] === 'date' ? 'desk.date_mismatch' : 'desk.sales_closed')}</p>{/if}
-  {#if sale.reservation}<div class="note"><p><strong>{word('desk.reserved.for', { name: sale.reservation.name })}</strong>{#if sale.reservation.note}<br />{sale.reservation.note}{/if}<span role="status">{#if sale.saved && !sale.waiver}<br />{word('desk.reserve.saved')}{/if}</span></p></div>{/if}
   {#if hold?.places.length}<p class="row held"><Held {hold} /></p>{/if}
   {#each ready ? sale.items : [] as { hold: { id, package: held } } (id)}{#if held}<Substitutes {held} />{/if}{/each}
   {#if loneCompanions}<div class="note warn" role="alert"><p><strong>{word('desk.companion', { n: loneCompanions })}</strong><br />{word('desk.companion.more')}</p></div>{/if}
@@ -151,7 +171,7 @@
     <div class="note warn" role="alert"><p>{word('desk.expired', { title, when: `${dayShort(starts_at, zone)}, ${time(starts_at, zone)}` })}</p></div>
   {/if}
   {#if leftOut}<p class="note small" role="status">{word('desk.left_out', { n: leftOut })}</p>{/if}
-  <div class="bill" class:stays={billHeight < windowHeight * BILL_SHARE_MAX} bind:offsetHeight={billHeight}><Bill {sale} onremove={(item) => { sale.remove(item); onremoved(); }} /></div>
+  <div class="bill" bind:offsetHeight={billHeight}><Bill {sale} onremove={(item) => { sale.remove(item); onremoved(); }} /></div>
   {#if offer}<button class="button wide" type="button" data-add-lines onclick={addLines}>{word(offer.schemes?.length ? (offer.performances.length ? 'desk.lines.all' : 'desk.lines.membership') : !offer.funds.length ? 'desk.lines.extras' : offer.performances.length ? 'desk.lines' : 'desk.lines.donation')}<kbd aria-hidden="true">X</kbd></button>{/if}
   {#if sale.buyer.customer}
     <Chosen id={sale.buyer.customer} onremove={() => setCustomer(sale)}>
@@ -167,7 +187,7 @@
     {/await}
   {/if}
   {#if sale.hasLostCredit && !payment.parts.some(({ method }) => method === 'gift')}<p class="note warn" role="alert">{word('desk.credit.lost')}</p>{/if}
-  {#if ready}<Tenders bind:this={tenders} {payment} keys={KEYS} isRestLarge={false} />{/if}
+  {#if ready}<div class="paying" bind:this={paying} bind:offsetHeight={payingHeight}><Tenders bind:this={tenders} {payment} keys={KEYS} isRestLarge={false} /></div>{/if}
   {#if ready && sale.obstacle}<p class="note warn" role="alert" data-obstacle>{linesWord(`sell.refused.${sale.obstacle}`)}</p>{/if}
   {#if ready && payment.cash && sale.desk.till.current?.required === false && !sale.desk.till.current.till}<p class="note warn small" data-no-till>{word('desk.no_till')}</p>{/if}
   {#if ready && asked.length}<Answers events={asked} isHurried={letsInFirst} />{/if}
@@ -187,10 +207,10 @@
     <CallerRecord caller={sale.buyer} onanswers={(answers) => (sale.buyer.answers = answers)} />
   {/if}
   {#if sale.lostNote}<p class="note warn" role="alert">{word('desk.note.lost', { note: sale.lostNote })}</p>{/if}
-  {#if sale.refused?.reason === 'name-differs'}<WhoIsMeant problem={sale.refused} caller={sale.buyer} onpick={(customer) => pick(recognised(sale.buyer, customer))} onother={sellToOther} />
-  {:else if sale.refused}<Refusal problem={sale.refused} advice={adviceOn(sale.refused)} />{/if}
+  {#if sale.refused?.reason === 'name-differs'}<WhoIsMeant problem={sale.refused} caller={sale.buyer} onpick={(customer) => pick(recognised(sale.buyer, customer))} onother={sellToOther} />{/if}
   <!-- Not `disabled`: the focus would be lost while the request is under way. -->
-  <div class="next" class:at-door={letsInFirst} bind:offsetHeight={nextHeight}>
+  <div class="next" class:at-door={letsInFirst} bind:this={next} bind:offsetHeight={nextHeight}>
+    {#if sale.refused && sale.refused.reason !== 'name-differs'}<Refusal problem={sale.refused} advice={adviceOn(sale.refused)} />{/if}
     {#if ready}
       <button class="button main big wide" aria-disabled={isBlocked}>{letsInFirst ? letInText : sellText}<kbd class="always" aria-hidden="true">↵</kbd></button>
       {#if sale.admitsTo}<button class="button wide" type="button" aria-disabled={isBlocked} onclick={(e) => e.currentTarget.form?.reportValidity() && sell(!letsInFirst)}>{letsInFirst ? sellText : letInText}</button>{/if}
@@ -200,31 +220,39 @@
       {#if !sale.tickets}<p class="dim small">{word(sale.reservation ? 'desk.reserve.empty' : 'desk.find.hint')}</p>{/if}
     {/if}
   </div>
-  <div class="after" bind:this={foot}></div>
 </form>
 {#if isAdding && offer}<Choose {offer} lines={sale.lines} ondone={(lines) => { sale.setLines(lines); closeLines(); }} onno={closeLines} />{/if}
 
 <style>
-  form > .note { margin: 0; }
-  .after { margin-block-start: calc(-1 * var(--s2)); scroll-margin-block-end: calc(var(--last-height) + var(--s3)); }
+  form > .note, .next > :global(.note) { margin: 0; }
   @media (height <= 50em) { form { gap: var(--s2); } }
+  @media (height <= 50em) and (pointer: fine) {
+    .paying :global(.tenders) { gap: var(--s2); }
+    .paying :global(.tenders .ways button) { min-block-size: var(--control); }
+    .paying :global(.tenders :is(.given input, .change)) { min-block-size: 2.75rem; padding-block: 0; }
+    .paying :global(.tenders .change:not(.idle) b) { font-size: 2.125rem; }
+  }
   /* Only where the seats are further down the page. */
   @media (width > 50em) { .held { display: none; } }
-  .next { display: grid; gap: var(--s2); }
+  .next { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s2); scroll-margin-block-end: calc(var(--last-height) + var(--s3)); }
   /* The button stays on the screen, above the bar with the last sale. */
   @media (width > 50em) and (height > 30em) {
-    .next { position: sticky; inset-block-end: var(--last-height); margin-block: var(--s2) calc(-1 * var(--s2)); padding-block: var(--s2); background: var(--card); }
-    form :global(:is(input, button)) { scroll-margin-block-end: var(--last-height); }
-    form :global(:is([type='tel'], [type='email'], [role='combobox'], select, [data-answers] input, [data-questions], [data-questions] *)) { scroll-margin-block: 4rem calc(var(--last-height) + var(--next-height) + var(--s3)); }
+    .next { position: sticky; inset-block-end: var(--last-height); margin-block: var(--s2) calc(-1 * var(--s2)); padding-block: var(--s2); background: var(--card); scroll-margin-block-end: var(--last-height); }
+    form > :global(:not(.next)), form > :global(:not(.next) *) { scroll-margin-block: 4rem calc(var(--last-height) + var(--next-height)); }
+    .next :global(*) { scroll-margin-block-end: var(--last-height); }
   }
   /* Somebody is waiting, so on a phone the button stays above the bar of the menu. */
   @media (width <= 40em) and (height > 36em) {
     .at-door { position: sticky; inset-block-end: 3.5rem; z-index: 2; padding-block: var(--s2); background: var(--card); }
     form :global(input) { scroll-margin-block-end: calc(var(--next-height) + 4rem); }
   }
-  /* The bill stays under the head while the rest of the column scrolls. */
-  @media (width > 50em) and (height > 45em) {
-    .bill.stays { position: sticky; inset-block-start: var(--head-height); z-index: 2; margin: calc(-1 * var(--s2)) calc(-1 * var(--s1)); padding: var(--s2) var(--s1); background: var(--card); }
-    form .stays ~ :global(*), form .stays ~ :global(* :is(input, button, select, a)) { scroll-margin-block-start: calc(var(--head-height) + var(--bill-height) + 2rem); }
+  /* The end of the bill and the payment stay under the head while the customer's details scroll. */
+  @media (width > 50em) and (height >= 40em) {
+    form { --below-bill: calc(var(--head-height) + var(--bill-shown)); }
+    .bill, .paying { margin: calc(-1 * var(--s1)); padding: var(--s1); background: var(--card); }
+    .roomy .bill { position: sticky; inset-block-start: calc(var(--below-bill) - var(--bill-height)); z-index: 2; }
+    .roomy .paying { position: sticky; inset-block-start: var(--below-bill); z-index: 1; }
+    form.roomy > .bill ~ :global(:not(.next)), form.roomy > .bill ~ :global(:not(.next) *) { scroll-margin-block-start: var(--below-bill); }
+    form.roomy > .paying ~ :global(:not(.next)), form.roomy > .paying ~ :global(:not(.next) *) { scroll-margin-block-start: calc(var(--below-bill) + var(--paying-height) + 1.5rem); }
   }
 </style>

@@ -81,7 +81,7 @@
   {#each dates as { hold, title, startsAt, zone: own } (hold.id)}
     <p>{title}, <Exact text="{dayShort(startsAt, own)}, {time(startsAt, own)}" /><br /><span class="dim"><Exact text={placesIn([hold])} /></span></p>
   {/each}
-  <p>
+  <p data-reserving>
     <strong>{word('reserve.total')} <Exact text={total ? money(total) : '…'} /></strong>
     {#if terms}<br />{termsText(terms)}{/if}
     {#if ticketsLink}<br /><a href={ticketsLink}>{word('reserve.change.tickets')}</a>{/if}
@@ -104,3 +104,11 @@
   {#if work.problem?.reason === 'name-differs'}<WhoIsMeant problem={work.problem} caller={who} isReserving onpick={(customer) => pick(recognised(who, customer))} onother={reserveForOther} />
   {:else if work.problem}<div {@attach (box) => box.scrollIntoView({ block: 'nearest' })}><Refusal problem={work.problem} /></div>{/if}
 </Confirm>
+
+<style>
+  /* The buttons stay in sight while the form scrolls. */
+  @media (height > 30em) {
+    :global(dialog:has([data-reserving])) { scroll-padding-block: var(--s5) calc(var(--control) + 2 * var(--s5)); }
+    :global(dialog:has([data-reserving]) > form > .row) { position: sticky; inset-block-end: calc(-1 * var(--s5)); margin: calc(-1 * var(--s3)) calc(-1 * var(--s1)); padding: var(--s3) var(--s1); max-inline-size: none; background: var(--raised); }
+  }
+</style>
