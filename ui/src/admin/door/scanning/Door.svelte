@@ -256,15 +256,13 @@
   </div>
   {#if last?.offer && !refused}{@const { label, scan: again } = last.offer}<button class="button wide offer" type="button" disabled={busy} onclick={() => pass(again)}>{tell(label)}</button>{/if}
   <p class="row next" class:has-offer={last?.offer}>
-    {#if may('sell') && !offline.away}<a class="button" href="/admin/sale/{offline.currentSlot ?? id}?door">{tell('door.sell')}</a>{/if}
+    {#if offline.away}<strong class="away" role="status">{tell('door.away')}</strong>
+    {:else if may('sell')}<a class="button" href="/admin/sale/{offline.currentSlot ?? id}?door">{tell('door.sell')}</a>{/if}
     {#if last && !refused && canUndo(last)}<button class="button quiet push" type="button" disabled={busy} onclick={() => (undoing = last)}>{tell('door.undo')}</button>{/if}
   </p>
   {#if undoing}<UndoDialog about={[undoing.name, undoing.pass, undoing.type, undoing.seat]} run={undo} onno={closeUndo} />{/if}
   {#if refused}<Refusal problem={refused} />{/if}
-  {#if offline.away}<div class="note warn" role="status" data-away><h2>{tell('door.away')}</h2><p>{tell(offline.ready ? 'door.away.more' : 'door.away.none')}</p>
-    {#if offline.at}<p data-list-age>{tell('door.list.age', { ago: ago(clock - offline.at) })}</p>{/if}</div>{/if}
   {#if kept && !offline.away}<p class="small dim" data-kept>{tell('door.kept')}</p>{/if}
-  {#if offline.waiting.length}<p role="status" data-waiting={offline.waiting.length}>{tell('door.waiting', { n: offline.waiting.length })}</p>{/if}
   {#if offline.conflicts.length}
     <div class="note bad" role="alert" data-conflicts={offline.conflicts.length}><h2>{tell('door.conflicts')}</h2>
       <ul class="plain">{#each offline.conflicts as c}<li><span>{tell(`verdict.${c.verdict}` as StaffKey)}{#if c.since}: <Exact text={time(c.since, one.zone)} />{/if}{c.gate ? `, ${c.gate}` : ''}</span><span class={c.label ? '' : 'num number'} translate="no">{c.label ?? c.ticket}</span></li>{/each}</ul>
@@ -276,6 +274,10 @@
     <div>
       {#if camera}<Camera old={offline.hasOld} oncode={seen} onend={() => (camera = false)} />
       {:else}<button class="button main wide" type="button" onclick={() => { allowSound(); camera = true; }}>{tell('camera.start')}</button>{/if}
+      <!-- Below the camera, so that its picture stays where it is. -->
+      {#if offline.away}<div class="note warn" role="status" data-away><p>{tell(offline.ready ? 'door.away.more' : 'door.away.none')}</p>
+        {#if offline.at}<p data-list-age>{tell('door.list.age', { ago: ago(clock - offline.at) })}</p>{/if}</div>{/if}
+      {#if offline.waiting.length}<p role="status" data-waiting={offline.waiting.length}>{tell('door.waiting', { n: offline.waiting.length })}</p>{/if}
       <Find door={offline} {zone} {way} hasSeats={!showtime.unnumbered} onundo={({ ticket, name, package_name: pass, ticket_type_name: type, label: seat }) => (undoing = { ticket, name, pass, type, seat })} onpass={({ ticket, generation }) => pass({ ticket, generation })} oncode={scan} />
     </div>
     <form class="stack" onsubmit={typed}>
@@ -297,6 +299,8 @@
   .offer { margin-block-end: var(--s4); }
   /* It keeps its height, so that the camera's picture does not jump with each scan. */
   .next { min-block-size: var(--control); max-inline-size: none; margin-block: calc(-1 * var(--s2)) var(--s2); }
+  .away { flex: 1; color: var(--warn); line-height: 1.2; }
+  [data-away] { margin-block-start: var(--s3); }
   .has-offer { min-block-size: 0; }
   .number { font-size: 0.9rem; overflow-wrap: anywhere; }
   .tools { display: grid; gap: var(--s5); grid-template-columns: minmax(0, 1fr); }
