@@ -70,6 +70,7 @@ export const households = (demo) => ({
     await button(page, 'Choose Hans Schäfer').click();
     await shows(page.locator('[data-chosen] a'), 'Hans Schäfer');
     await button(page, /^Start/).click();
+    await button(dialog, 'Start again').click();
 
     await page.goto(`${demo.url}/admin/privacy`);
     await page.getByLabel('E-mail address').fill(email);

@@ -51,6 +51,7 @@ const FILES = {
   'event-figures.mjs': 'eventFigures',
   'money-roles.mjs': 'moneyRoles',
   'desk.mjs': 'desk',
+  'desk-entries.mjs': 'deskEntries',
   'orders.mjs': 'orders',
   'desk-exchanges.mjs': 'deskExchanges',
   'customers.mjs': 'customers',

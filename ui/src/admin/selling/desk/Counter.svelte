@@ -122,10 +122,17 @@
     sale.startOver();
     back();
   }
+  let askedFrom: Element | null = null;
   function askToStartOver({ target }: Event): void {
+    askedFrom = document.activeElement;
     // In a text field, Esc may be meant for the browser's suggestions.
     if (sale.hasEntries || (isText(target) && (sale.tickets || sale.items.length))) asks = 'over';
     else startOver();
+  }
+  async function carryOn(): Promise<void> {
+    asks = undefined;
+    await tick();
+    if (askedFrom instanceof HTMLElement) askedFrom.focus();
   }
   async function find(): Promise<void> {
     if (!sale.ready) await sale.find();
@@ -204,7 +211,7 @@
 
 {#if asks === 'printer'}<Setup onclose={back} />
 {:else if asks === 'over'}
-  <Confirm title={word('desk.over.sure')} does={word('desk.over')} grave onyes={startOver} onno={() => { back(); void pay?.focus(); }}><p>{word('desk.over.more')}</p></Confirm>
+  <Confirm title={word('desk.over.sure')} does={word('desk.over')} grave onyes={startOver} onno={carryOn}><p>{word('desk.over.more')}</p></Confirm>
 {:else if asks === 'reserve'}
   {@const parts = sale.items.map((item) => ({ ...item, startsAt: item.showtime.starts_at }))}
   {@const known = sale.items.findLast((item) => item.reservation)?.reservation}

@@ -33,7 +33,10 @@
     <legend class="vh">{t('cus.who')}</legend>
     <p role="alert">
       <strong>{t('cus.who')}</strong><br />
-      {t(isReserving ? 'cus.who.owners.reserve' : 'cus.who.owners', { email, names: list(owners.map(({ name }) => name)) })}
+      {t(isReserving ? 'cus.who.owners.reserve' : 'cus.who.owners', {
+        email,
+        names: list(owners.map(({ name }) => name)),
+      })}
     </p>
     {#each owners as { id, name } (id)}
       <button class="button wide" type="button" onclick={() => work.do(async () => onpick(await readCustomer(id)))}>

@@ -13,7 +13,7 @@
   import TillRequired from './TillRequiredNotice.svelte';
   import { word } from 'texts:admin-paying';
 
-  /** `keys` are the shortcuts to show; the page handles them. `change` is whether to ask for the cash that was given.
+  /** `keys` are the shortcuts to show; the page handles them. `change` is whether cash changes hands now, which it does not in a correction.
       `isRestLarge` is false where the page itself shows in large type what is left to take. */
   let { payment, keys = {}, change = true, isRestLarge = true }: { payment: Payment; keys?: Partial<Record<Way, string>>; change?: boolean; isRestLarge?: boolean } = $props();
   let box: HTMLElement | undefined = $state();
@@ -98,7 +98,7 @@
       </div>
     {/if}
   {/if}
-  {#if payment.cash && payment.terms.till.isMissing(payment.currency)}<TillRequired till={payment.terms.till} />{/if}
+  {#if change && payment.cash && payment.terms.till.isMissing(payment.currency)}<TillRequired till={payment.terms.till} />{/if}
   {#if payment.missing === 'over' || payment.missing === 'gift_short'}<p class="note warn" role="alert">{word(`tender.missing.${payment.missing}`)}</p>
   {:else if payment.missing}<p class="dim small">{word(`tender.missing.${payment.missing}`)}</p>{/if}
 </div>

@@ -1,0 +1,250 @@
+// What a clerk enters at the desk reaches the right record, is not lost, and stays in sight.
+import assert from 'node:assert/strict';
+import { button, clean, clerk, focused, hold, look, shows } from './clerk.mjs';
+import { until } from './demo.mjs';
+import { smallHouse } from './small-house.mjs';
+import { DESK, PHONE } from './visitor.mjs';
+
+const LAPTOP = { ...DESK, viewport: { width: 1366, height: 768 } };
+const euros = (amount) => ({ amount: amount * 100, currency: 'EUR' });
+
+const field = (within, name) => within.getByRole(name === 'Name' ? 'combobox' : 'textbox', { name });
+const agree = (within, channel) => within.locator(`[data-consent=${channel}]`).getByLabel('Yes').check();
+const held = async ({ call, showtime }) =>
+  (await call('GET', `/showtimes/${showtime}/availability?consistency=linearizable`)).places.held;
+
+async function created(page, path, act) {
+  const [response] = await Promise.all([page.waitForResponse((one) => one.url().endsWith(path) && one.ok()), act()]);
+  return response.json();
+}
+
+/** Waits until all of these are on the screen at once, with nothing in front of them. */
+async function inSight(page, what, ...selectors) {
+  const isHidden = (element) => {
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    const isAt = (x, y) => element.contains(document.elementFromPoint(x, y));
+    return !isAt(left + 4, top + 3) || !isAt(right - 4, bottom - 3);
+  };
+  try {
+    for (const selector of selectors)
+      await until(`${what}: ${selector} is in sight`, async () => !(await page.locator(selector).evaluate(isHidden)));
+    for (const selector of selectors) assert.ok(!(await page.locator(selector).evaluate(isHidden)), selector);
+  } finally {
+    if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/${what}.png` });
+  }
+}
+
+export const deskEntries = (demo) => ({
+  'desk: another name under a known address is asked about, and its owner’s record stays as it is': async () => {
+    const house = await smallHouse(demo, 'Long Acre');
+    const email = `lang.${house.showtime.toLowerCase()}@example.org`;
+    const { customer: peter } = await house.sell(['adult'], 'cash', { name: 'Peter Lang', email });
+    const record = async (id) => {
+      const { name, phone, consents } = await house.call('GET', `/customers/${id}?consistency=linearizable`);
+      return [name, phone, ...consents.map(({ channel, state }) => `${channel} ${state}`)].join();
+    };
+    const page = await clerk(demo, `/admin/desk/${house.showtime}`, await house.member('box_office'));
+    const dialog = page.getByRole('dialog');
+    async function enter(key, within, name, phone) {
+      await hold(page, 1);
+      await page.keyboard.press(key);
+      await field(within, 'Name').fill(name);
+      await field(within, 'Phone').fill(phone);
+      await field(within, 'E-mail').fill(email);
+      await agree(within, 'sms');
+      await page.keyboard.press('Enter');
+      await focused(page, '[data-who]');
+    }
+
+    await enter('n', page, 'Rita Lang', '0172 4444444');
+    const sell = button(page, 'Add Rita Lang to the household and sell');
+    const { customer: rita } = await created(page, '/orders', () => sell.click());
+    await until('Rita has her answer', async () => (await record(rita)) === 'Rita Lang,0172 4444444,sms granted');
+
+    await enter('r', dialog, 'Jo Lang', '0172 5555555');
+    await look(page, 'reserve-who');
+    const reserve = button(dialog, 'Add Jo Lang to the household and reserve');
+    const { customer: jo } = await created(page, '/reservations', () => reserve.click());
+    await until('Jo has her answer', async () => (await record(jo)) === 'Jo Lang,0172 5555555,sms granted');
+
+    // Whoever books for Peter does not give him their number.
+    await enter('r', dialog, 'Ann Other', '0172 6666666');
+    await button(dialog, 'Choose Peter Lang').click();
+    await shows(dialog.locator('[data-chosen] a'), 'Peter Lang');
+    const { customer } = await created(page, '/reservations', () => page.keyboard.press('Enter'));
+    assert.deepEqual([customer, await record(peter), page.complaints], [peter, 'Peter Lang,', []]);
+  },
+
+  'desk: keys do what their labels say, and Escape asks before anything typed is lost': async () => {
+    const house = await smallHouse(demo, 'Key Street');
+    await house.call('POST', '/customers', { name: 'Helga Stein', emails: ['helga@example.org'] });
+    const page = await clerk(demo, `/admin/desk/${house.showtime}`, house.owner);
+    const dialog = page.getByRole('dialog');
+    const cashKey = button(page, 'Cash').locator('kbd');
+    await hold(page, 1);
+    await page.keyboard.press('k');
+    await focused(page, '.tenders .field input');
+    assert.ok(await cashKey.isVisible());
+    await page.keyboard.press('c');
+    await focused(page, '.given input');
+    await page.keyboard.press('Enter');
+    await shows(page.locator('[data-ways]'), 'Cash');
+
+    await hold(page, 1);
+    await page.keyboard.press('k');
+    await focused(page, '.tenders .field input');
+    await page.keyboard.type('47c');
+    await cashKey.waitFor({ state: 'hidden' });
+    assert.equal(await page.locator('input:focus').inputValue(), '47c');
+    await page.keyboard.press('Enter');
+    await shows(page.locator('[data-ways]'), 'Card');
+
+    await hold(page, 2);
+    await page.keyboard.press('n');
+    await field(page, 'Phone').press('Escape');
+    await button(dialog, 'Go back').click();
+    await focused(page, '[type=tel]');
+    await page.keyboard.type('0664 123456');
+    await field(page, 'Name').fill('hel');
+    await page.getByRole('option', { name: 'Helga Stein' }).click();
+    await focused(page, '.given input');
+    assert.equal(await field(page, 'Phone').inputValue(), '0664 123456');
+    await page.keyboard.press('Escape');
+    await dialog.getByRole('heading', { name: 'Start again?' }).waitFor();
+    await clean(page);
+    await page.keyboard.press('Escape');
+    await dialog.waitFor({ state: 'detached' });
+    assert.equal(await held(house), 2);
+    await button(page, 'Start again').click();
+    await button(dialog, 'Start again').click();
+
+    await hold(page, 3);
+    await page.keyboard.type('200');
+    await page.keyboard.press('Escape');
+    await until('a sale with only numbers goes at once', async () => (await held(house)) === 0);
+  },
+
+  'desk: seats are held while the clerk types, and what was typed outlasts them': async () => {
+    const house = await smallHouse(demo, 'Slow Lane');
+    await house.call('PATCH', `/showtimes/${house.showtime}`, { hold_ttl_seconds: 30, max_extensions: 0 });
+    const page = await clerk(demo, `/admin/desk/${house.showtime}`, await house.member('box_office'));
+    const dialog = page.getByRole('dialog');
+    await hold(page, 2);
+    const seats = await page.locator('.got strong').textContent();
+    await page.keyboard.press('r');
+    await field(dialog, 'Name').fill('Hazel School');
+    await field(dialog, 'Phone').fill('07700 900123');
+    await dialog.getByLabel('Minutes').last().fill('45');
+    await created(page, '/extend', () => field(dialog, 'Note').fill('Comes by coach'));
+    await page.locator('[data-held]').getByText(/0:2\d/).waitFor();
+    assert.equal(await page.locator('input:focus').inputValue(), 'Comes by coach');
+
+    // Nobody is at the desk any more.
+    await page.locator('[data-refused=hold-expired]').waitFor({ timeout: 45_000 });
+    await until('the seats are free', async () => (await held(house)) === 0);
+    await button(page, 'Reserve').click();
+    const kept = await created(page, '/reservations', () => button(dialog, 'Reserve 2 tickets').click());
+    assert.deepEqual(
+      [kept.name, kept.phone, kept.note, kept.minutes_before],
+      ['Hazel School', '07700 900123', 'Comes by coach', 45],
+    );
+    await button(page, /^Hazel School/).click();
+    await shows(page.locator('.got strong'), seats);
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'desk: the fullest sale fits a laptop in German, and follows changes to its reservation': async () => {
+    const house = await smallHouse(demo, 'Full House');
+    const { call, showtime } = house;
+    const fees = [
+      { name: 'Systemgebühr', amount: euros(1), per: 'ticket' },
+      { name: 'Bearbeitung', amount: euros(2), per: 'order' },
+    ];
+    await call('PATCH', `/showtimes/${showtime}`, { fees, max_places_per_order: 6 });
+    await call('POST', '/funds', { name: 'Neues Dach' });
+    const name = 'Prof. Dr. Annemarie-Charlotte von Hohenlohe-Waldenburg-Schillingsfürst';
+    const contact = { name, phone: '0172 4444444' };
+    const email = 'annemarie@example.org';
+    const customer = await call('POST', '/customers', { ...contact, emails: [email], access_needs: 'Hörschleife' });
+    const places = ['adult', 'adult', 'adult', 'child'].map((ticket_type, n) => ({ id: `r0s${n}`, ticket_type }));
+    const { id } = await call('POST', `/showtimes/${showtime}/holds`, { places });
+    const note = 'Kommt mit dem späten Zug und holt die Tickets erst kurz vor Beginn ab. Bitte einen Platz am Gang.';
+    const waiver = { free_places: 1, fees: false, reason: 'Begleitung' };
+    await call('POST', '/reservations', { hold: id, ...contact, email, customer: customer.id, note, waiver });
+    const page = await clerk(demo, `/admin/desk/${showtime}`, house.owner, LAPTOP);
+    await page.evaluate(() => localStorage.setItem('usher.language', 'de'));
+    await page.reload();
+    const total = page.locator('[data-total]');
+    const payment = ['[data-total]', '.ways', '.change', '.next .main'];
+
+    // The bar with the last sale takes some of the room.
+    await hold(page, 1);
+    await page.keyboard.press('Enter');
+    await page.locator('[data-sold]').waitFor();
+    await button(page, /^Prof/).click();
+    await page.getByText('Hörschleife').waitFor();
+    await total.getByText('115,00').waitFor();
+    await page.locator('.given input').fill('200');
+    await inSight(page, 'fullest', ...payment, '[data-access]');
+
+    await page.locator('[type=email]').fill('anna@web');
+    await inSight(page, 'fullest-address', ...payment, '[type=email]');
+    await page.keyboard.press('Enter');
+    await page.getByText('Das sieht nicht nach einer E-Mail-Adresse aus').waitFor();
+    await inSight(page, 'fullest-refused', ...payment, '[data-refused]');
+
+    await button(page, 'Angaben ändern').click();
+    await inSight(page, 'fullest-reserve', 'dialog .main');
+    await page.locator('dialog .main').click();
+    await inSight(page, 'fullest-reserve-refused', 'dialog .main', 'dialog [data-refused]');
+    await page.locator('dialog [type=email]').fill(email);
+    await page.keyboard.press('Escape');
+
+    await call('PATCH', `/holds/${id}`, { places: places.slice(0, 3) });
+    await page.locator('.next .main').click();
+    await total.getByText('94,00').waitFor();
+    await inSight(page, 'fullest-changed', ...payment, '[data-refused]');
+
+    await page.locator('[data-cell]').first().fill('8');
+    await total.getByText('324,00').waitFor();
+    await page.keyboard.press('Enter');
+    await page.locator('[data-refused]').getByText('Als Gruppenbuchung verkaufen').waitFor();
+    await inSight(page, 'fullest-tick', '[data-override=group]', '[data-refused]', '.next .main');
+    await page.getByLabel('Als Gruppenbuchung verkaufen').check();
+    await page.locator('.next .main').click();
+    await focused(page, '.given input');
+    await total.getByText('324,00').waitFor();
+    await inSight(page, 'fullest-saved', ...payment);
+    await clean(page);
+    await page.setViewportSize(PHONE.viewport);
+    assert.equal(await page.locator('.desk .number:visible').count(), 0, 'a phone has the steps in another order');
+  },
+
+  'desk: once a house uses tills, cash waits for the clerk’s own, and the sale waits too': async () => {
+    const house = await smallHouse(demo, 'Drawer Court');
+    const openTill = async (page, desk) => {
+      const data = { desk, currency: 'EUR', float: 0 };
+      const opened = await page.request.post(`${demo.url}/api/v1/tills`, { headers: { origin: demo.url }, data });
+      assert.ok(opened.ok(), await opened.text());
+    };
+    await openTill(await clerk(demo, '/admin/desk', house.owner), 'Foyer');
+    const page = await clerk(demo, `/admin/desk/${house.showtime}`, await house.member('box_office'));
+    const notice = page.locator('[data-till-required]');
+    await hold(page, 2);
+    await notice.waitFor();
+    assert.equal(await page.locator('[data-no-till]').count(), 0);
+    await look(page, 'desk-till-required');
+    await button(page, 'Card').click();
+    await notice.waitFor({ state: 'detached' });
+    await button(page, 'Cash').click();
+
+    const [tab] = await Promise.all([page.context().waitForEvent('page'), notice.getByRole('link').click()]);
+    await tab.waitForURL('**/admin/till');
+    await openTill(tab, 'Side door');
+    await tab.close();
+    await notice.waitFor({ state: 'detached' });
+    await button(page, /^Sell/).click();
+    await shows(page.locator('[data-ways]'), 'Cash');
+    await page.getByText('2 tickets sold').waitFor();
+  },
+});
