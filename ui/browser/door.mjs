@@ -62,6 +62,8 @@ export const door = (demo) => ({
     await page.context().setOffline(true);
     await page.reload();
     await page.locator('[data-list-age]').getByText(/this minute|minutes? ago/).waitFor();
+    const [camera, notice] = await Promise.all(['.tools .main', '[data-away]'].map((part) => page.locator(part).boundingBox()));
+    assert.ok(camera.y < notice.y, 'the notice does not push the camera down');
     // In by a node's word, after the list was read.
     await scan(codes[0], 'no', 'Already used');
     await scan(tickets[1].number.toLowerCase(), 'ok', 'Come in');
