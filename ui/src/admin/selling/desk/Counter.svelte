@@ -168,7 +168,7 @@
   {#if !sale.hasSubscription}<button class="button" type="button" disabled={(!sale.ready && !sale.tickets) || sale.isJoining} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.isAllReserved ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>{/if}{/if}
 </Head>
 
-<div class="desk" class:many-types={types > 3} class:no-letters={!letters.on} style:--last-height="{lastHeight}px" style:--types={types}>
+<div class={['desk', { 'many-types': types > 3, 'no-letters': !letters.on }]} style:--last-height="{lastHeight}px" style:--types={types}>
   <form id="tickets" class="stack tickets" onsubmit={(e) => { e.preventDefault(); void find(); }}>
     <Step number={1} at={step} title={subscription?.pass ? word('desk.passes') : subscription ? subscriptions('subs.tickets') : word('desk.tickets')}>
       <button class="button quiet" type="button" onclick={askToStartOver}>

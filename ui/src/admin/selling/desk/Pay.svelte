@@ -158,7 +158,7 @@
 </script>
 
 <svelte:window onresize={() => (windowHeight = innerHeight)} />
-<form class="stack" style:--head-height="{headHeight}px" style:--next-height="{nextHeight}px" style:--bill-height="{billHeight}px" style:--bill-shown="{billShown}px" style:--paying-height="{payingHeight}px" class:roomy={isRoomy} bind:offsetHeight={formHeight} onsubmit={(e) => { e.preventDefault(); void sell(letsInFirst); }}>
+<form class={['stack', { roomy: isRoomy }]} style:--head-height="{headHeight}px" style:--next-height="{nextHeight}px" style:--bill-height="{billHeight}px" style:--bill-shown="{billShown}px" style:--paying-height="{payingHeight}px" bind:offsetHeight={formHeight} onsubmit={(e) => { e.preventDefault(); void sell(letsInFirst); }}>
   <Step number={3} at={step} title={word('desk.pay')}>
     <button class="button quiet" type="button" onclick={askName}>{word('desk.name')}<kbd aria-hidden="true">N</kbd></button>
   </Step>
