@@ -185,7 +185,7 @@ export const deskEntries = (demo) => ({
     await page.getByText('Hörschleife').waitFor();
     await total.getByText('115,00').waitFor();
     await page.locator('.given input').fill('200');
-    await inSight(page, 'fullest', ...payment, '[data-access]');
+    await inSight(page, 'fullest', ...payment, '[data-access]', '.reserved p');
 
     await page.locator('[type=email]').fill('anna@web');
     await inSight(page, 'fullest-address', ...payment, '[type=email]');

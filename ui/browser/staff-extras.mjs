@@ -4,6 +4,7 @@ import { button, clerk, focused, hold, look, nav, openSetting, printed, shows } 
 import { api, until } from './demo.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
+import { DESK, PHONE } from './visitor.mjs';
 
 const dialog = (page) => page.getByRole('dialog');
 const closed = (page) => dialog(page).waitFor({ state: 'detached' });
@@ -131,6 +132,17 @@ export const staffExtras = (demo) => ({
     await verdict('ok').getByText('2 × Wine, red').waitFor();
     await shows(toCollect, '0', '0');
     await look(page, 'interval');
+    await page.setViewportSize(PHONE.viewport);
+    const lines = await page
+      .locator('.verdict .type')
+      .first()
+      .evaluate((line) => {
+        line.append(Object.assign(document.createElement('span'), { textContent: 'Programmheft' }));
+        line.lastChild.before(document.createElement('br'));
+        return line.lastChild.getClientRects().length;
+      });
+    assert.equal(lines, 1, 'a long word is not broken on a phone');
+    await page.setViewportSize(DESK.viewport);
     await button(page, 'Undo').click();
     await shows(toCollect, '2', '1');
     // The heading has a time only if all lines share their minute, which is certain only after a single scan.

@@ -96,17 +96,20 @@
     if (!hold) [naming, focusedFor] = [false, undefined];
     else if (hold !== focusedFor) {
       if (sale.total) focusedFor = hold;
-      void tick().then(() => {
+      void tick().then(async () => {
         // New prices can arrive while the clerk is typing who the customer is.
-        if (!document.activeElement?.matches('[role=combobox], [type=tel], [type=email]')) tenders?.focus();
-        // A member's prices arrive after they were picked, and the new total must not be scrolled out of sight.
-        if (hold === sale.repriced) showFromTop();
+        const isNaming = document.activeElement?.matches('[role=combobox], [type=tel], [type=email]');
+        if (!isNaming) await tenders?.focus();
+        // The focus scrolls further than it has to. A member's prices arrive after they were picked, and must be seen too.
+        if (hold === sale.repriced || (!isNaming && isPinned())) showFromTop();
       });
     }
   });
-  /** Whatever grows above or below the payment must not hide it. On a phone, it scrolls like everything else. */
+  /** On a phone, the payment scrolls like everything else. */
+  const isPinned = () => !!paying && getComputedStyle(paying).position === 'sticky';
+  /** Whatever grows above or below the payment must not hide it. */
   function showPayment(): void {
-    if (paying && getComputedStyle(paying).position === 'sticky') paying.scrollIntoView({ block: 'nearest' });
+    if (isPinned()) paying?.scrollIntoView({ block: 'nearest' });
   }
   function showFromTop(): void {
     scrollTo(0, 0);
