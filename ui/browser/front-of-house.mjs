@@ -179,12 +179,12 @@ export const frontOfHouse = (demo) => ({
     await page.getByLabel('Customer’s language').focus();
     await page.mouse.wheel(0, 2_000);
     await until('the page has scrolled', () => page.evaluate(() => scrollY > 100));
-    for (const line of [page.locator('[data-item] a').first(), page.locator('[data-to-take]')]) {
+    for (const line of [page.locator('.ways'), page.locator('[data-to-take]')]) {
       const isSeen = await line.evaluate((one) => {
         const { x, y } = one.getBoundingClientRect();
         return one.contains(document.elementFromPoint(x + 5, y + 10));
       });
-      assert.ok(isSeen, 'the bill is in view');
+      assert.ok(isSeen, 'the amount and the ways to pay are in view');
     }
     if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/desk-bill.png` });
 

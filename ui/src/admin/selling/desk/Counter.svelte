@@ -230,7 +230,7 @@
   .pay { grid-area: pay; border-inline-start: 1px solid var(--hair); background: var(--card); }
   .collect { grid-area: collect; gap: var(--s2); border-block-start: 1px solid var(--hair); }
   .reserved { margin: 0; overflow-wrap: anywhere; }
-  .override { align-items: start; margin: 0; scroll-margin-block: 6rem calc(var(--last-height) + var(--s3)); }
+  .override { align-items: start; margin: 0; }
   .override input { margin-block-start: 0.2rem; }
   .promo { display: grid; grid-template-columns: auto minmax(0, 1fr); align-items: center; gap: var(--s3); color: var(--ink-2); }
   .promo input { color: var(--ink); }
@@ -238,6 +238,11 @@
   /* The last sale's buttons share a line with the till, so that the bar leaves room for the next payment. */
   .last > .row { display: contents; }
   [data-reserved] { display: flex; align-items: center; gap: var(--s2); flex-basis: 100%; max-inline-size: none; margin: 0; }
+  /* The payment's column knows exactly what covers it, and has no room for the page's usual allowance on top. */
+  @media (width > 50em) and (height > 30em) {
+    :global(html:has(main > .desk)) { scroll-padding-block: 0; }
+    .desk > :not(.pay, .last) :global(*) { scroll-margin-block: 7rem calc(var(--last-height) + var(--s5)); }
+  }
   @media (min-width: 50.01em) and (max-width: 78em) {
     .many-types { grid-template: 'tickets pay' auto 'seats pay' auto 'collect pay' 1fr 'last last' auto / minmax(0, 1fr) 20rem; }
     .many-types .seats { border-inline-start: 0; border-block-start: 1px solid var(--hair); }

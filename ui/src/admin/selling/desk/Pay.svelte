@@ -228,8 +228,8 @@
 
 <style>
   form > .note, .next > :global(.note) { margin: 0; }
-  @media (height <= 50em) { form { gap: var(--s2); } }
-  @media (height <= 50em) and (pointer: fine) {
+  @media (height <= 58em) { form { gap: var(--s2); } }
+  @media (height <= 58em) and (pointer: fine) {
     .paying :global(.tenders) { gap: var(--s2); }
     .paying :global(.tenders .ways button) { min-block-size: var(--control); }
     .paying :global(.tenders :is(.given input, .change)) { min-block-size: 2.75rem; padding-block: 0; }
@@ -237,11 +237,11 @@
   }
   /* Only where the seats are further down the page. */
   @media (width > 50em) { .held { display: none; } }
-  .next { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s2); scroll-margin-block-end: calc(var(--last-height) + var(--s3)); }
+  .next { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s2); }
   /* The button stays on the screen, above the bar with the last sale. */
   @media (width > 50em) and (height > 30em) {
     .next { position: sticky; inset-block-end: var(--last-height); margin-block: var(--s2) calc(-1 * var(--s2)); padding-block: var(--s2); background: var(--card); scroll-margin-block-end: var(--last-height); }
-    form > :global(:not(.next)), form > :global(:not(.next) *) { scroll-margin-block: 4rem calc(var(--last-height) + var(--next-height)); }
+    form > :global(:not(.next)), form > :global(:not(.next) *) { scroll-margin-block: calc(var(--head-height) + 1.5rem) calc(var(--last-height) + var(--next-height) + var(--s1)); }
     .next :global(*) { scroll-margin-block-end: var(--last-height); }
   }
   /* Somebody is waiting, so on a phone the button stays above the bar of the menu. */
