@@ -160,7 +160,9 @@ export const deskEntries = (demo) => ({
       { name: 'Systemgebühr', amount: euros(1), per: 'ticket' },
       { name: 'Bearbeitung', amount: euros(2), per: 'order' },
     ];
-    await call('PATCH', `/showtimes/${showtime}`, { fees, max_places_per_order: 6 });
+    // So close to the start, there is a second button, which also lets people in.
+    const starts_at = new Date(Date.now() + 100 * 60_000).toISOString();
+    await call('PATCH', `/showtimes/${showtime}`, { fees, starts_at, max_places_per_order: 6 });
     await call('POST', '/funds', { name: 'Neues Dach' });
     const name = 'Prof. Dr. Annemarie-Charlotte von Hohenlohe-Waldenburg-Schillingsfürst';
     const contact = { name, phone: '0172 4444444' };
@@ -185,7 +187,7 @@ export const deskEntries = (demo) => ({
     await page.getByText('Hörschleife').waitFor();
     await total.getByText('115,00').waitFor();
     await page.locator('.given input').fill('200');
-    await inSight(page, 'fullest', ...payment, '[data-access]', '.reserved p');
+    await inSight(page, 'fullest', ...payment, '[data-access]');
 
     await page.locator('[type=email]').fill('anna@web');
     await inSight(page, 'fullest-address', ...payment, '[type=email]');

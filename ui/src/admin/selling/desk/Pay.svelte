@@ -42,7 +42,7 @@
   let next: HTMLElement | undefined = $state();
   let paying: HTMLElement | undefined = $state();
   /** In pixels: the last line of the bill, and the least and the usual room for the customer's details to scroll in. */
-  const [TOTAL, DETAILS_MIN, DETAILS] = [60, 110, 220];
+  const [TOTAL, DETAILS_MIN, DETAILS] = [60, 64, 220];
   let formHeight = $state(0);
   let payingHeight = $state(0);
   let nextHeight = $state(0);
