@@ -109,6 +109,6 @@
   /* The buttons stay in sight while the form scrolls. */
   @media (height > 30em) {
     :global(dialog:has([data-reserving])) { scroll-padding-block: var(--s5) calc(var(--control) + 2 * var(--s5)); }
-    :global(dialog:has([data-reserving]) > form > .row) { position: sticky; inset-block-end: calc(-1 * var(--s5)); margin: calc(-1 * var(--s3)) calc(-1 * var(--s1)); padding: var(--s3) var(--s1); max-inline-size: none; background: var(--raised); }
+    :global(dialog:has([data-reserving]) > form > .row) { position: sticky; inset-block-end: calc(-1 * var(--s5)); margin: calc(-1 * var(--s3)) calc(-1 * var(--s1)); padding: var(--s3) var(--s1); max-inline-size: none; border-block-start: 1px solid var(--hair); background: var(--raised); }
   }
 </style>
