@@ -89,7 +89,7 @@ const SECTIONS: &[Section] = &[
     ("letters", &["Letter"], |p| {
         let is_theirs = |id| p.customers.iter().any(|customer| customer.id == id);
         let letters = values(crate::messages::letters::of_customers(p.app, p.state, p.organization, is_theirs));
-        p.without_if_shared("address", letters)
+        p.without_if_shared(&["address"], letters)
     }),
     ("terminations", &["Termination"], |p| {
         let own = p.state.terminations_of(p.organization).filter(|one| p.has_booked(&one.declaration.sender, None));
@@ -264,6 +264,14 @@ fn values(items: impl IntoIterator<Item = impl Serialize>) -> Vec<Value> {
     items.into_iter().map(|item| json!(item)).collect()
 }
 
+fn remove_fields(value: &mut Value, fields: &[&str]) {
+    if let Some(object) = value.as_object_mut() {
+        object.retain(|name, _| !fields.contains(&name.as_str()));
+        object.values_mut().for_each(|inner| remove_fields(inner, fields));
+    }
+    value.as_array_mut().into_iter().flatten().for_each(|inner| remove_fields(inner, fields));
+}
+
 fn is_among(emails: &[&str], email: &str) -> bool {
     emails.iter().any(|own| own.eq_ignore_ascii_case(email))
 }
@@ -278,9 +286,9 @@ impl Person<'_> {
         self.proved.is_some() && self.customers.len() > 1
     }
 
-    fn without_if_shared(&self, field: &str, mut items: Vec<Value>) -> Vec<Value> {
-        for item in items.iter_mut().filter(|_| self.is_shared()).filter_map(Value::as_object_mut) {
-            item.remove(field);
+    fn without_if_shared(&self, fields: &[&str], mut items: Vec<Value>) -> Vec<Value> {
+        for item in items.iter_mut().filter(|_| self.is_shared()) {
+            remove_fields(item, fields);
         }
         items
     }
@@ -318,7 +326,9 @@ impl Person<'_> {
     /// Without the empty ones.
     fn sections(mut self) -> Map<String, Value> {
         self.orders.sort_by_key(|order| order.id);
-        let all = SECTIONS.iter().map(|(name, _, write)| ((*name).to_owned(), write(&self)));
+        let all = SECTIONS.iter().map(|(name, _, write)| {
+            ((*name).to_owned(), self.without_if_shared(&["phone", "text_messages_to"], write(&self)))
+        });
         all.filter(|(_, items)| !items.is_empty()).map(|(name, items)| (name, items.into())).collect()
     }
 }
@@ -344,7 +354,7 @@ fn seat_rights(p: &Person<'_>) -> Vec<Value> {
         None => p.state.rights_of_customer(customer.id).collect(),
     });
     let views = own.filter_map(|right| Some(RightViews::new(p.state, right.package, p.app.now_ms())?.for_staff(right)));
-    p.without_if_shared("phone", values(views))
+    values(views)
 }
 
 fn calls(p: &Person<'_>) -> Vec<Value> {

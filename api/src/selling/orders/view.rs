@@ -167,7 +167,8 @@ pub(crate) struct OrderJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<NextSteps>,
     buyer: BuyerJson,
-    /// The number that gets text messages about the order.
+    /// The number that gets text messages about the order. At an address that a household shares, buyers see only its
+    /// last digits, and no `buyer.phone`.
     #[serde(skip_serializing_if = "Option::is_none")]
     text_messages_to: Option<String>,
     /// Present if that number has replied STOP, and so gets none.
@@ -379,9 +380,9 @@ pub(super) fn item<'a>(order: &Order, part: &OrderPart, showtime_view: &'a Showt
     }
 }
 
-fn buyer_json(order: &Order) -> BuyerJson {
+fn buyer_json(order: &Order, hides_phone: bool) -> BuyerJson {
     let Buyer { name, email, phone, language, .. } = order.buyer.clone();
-    BuyerJson { name, email, phone, language, if_name_differs: None }
+    BuyerJson { name, email, phone: phone.filter(|_| !hides_phone), language, if_name_differs: None }
 }
 
 fn disputes(state: &State, order: &Order) -> Vec<DisputeJson> {
@@ -419,7 +420,8 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     let state = read_state();
     let account = account_of(&state, order.id).map(|account| (account.mode, account.reference.clone()));
     let updated_at = Time(state.updated_at_ms(order));
-    let (text_messages_to, is_stopped) = text_messages(&state, order);
+    let hides_phone = !staff && state.is_shared_address(order.organization, &order.buyer.email);
+    let (text_messages_to, is_stopped) = text_messages(&state, order, hides_phone);
     let exchange_payment = exchanges::payment(app, &state, order);
     let lines = LineJson::of_order(app, &state, order, viewer);
     let packages = order.season_seats().iter().map(|seat| seat.package);
@@ -449,7 +451,7 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
         state: state_name(order.state),
         status,
         next,
-        buyer: buyer_json(order),
+        buyer: buyer_json(order, hides_phone),
         text_messages_to,
         text_messages_stopped: is_stopped.then_some(true),
         email_delayed: is_email_delayed.then_some(true),
@@ -498,9 +500,11 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
 }
 
 /// The number that gets an order's text messages, and whether it has replied STOP.
-fn text_messages(state: &State, order: &Order) -> (Option<String>, bool) {
+fn text_messages(state: &State, order: &Order, hides_phone: bool) -> (Option<String>, bool) {
     let phone = state.sms_phone(ContactId::Order(order.id));
-    (phone.map(str::to_owned), phone.is_some_and(|number| state.has_stopped_texts(order.organization, number)))
+    let last_digits = |number: &str| format!("…{}", number.get(number.len().saturating_sub(3)..).unwrap_or_default());
+    let shown = phone.map(|number| if hides_phone { last_digits(number) } else { number.to_owned() });
+    (shown, phone.is_some_and(|number| state.has_stopped_texts(order.organization, number)))
 }
 
 fn to_return(state: &State, order: &Order, viewer: OrderViewer) -> i64 {

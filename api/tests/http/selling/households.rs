@@ -266,6 +266,13 @@ async fn a_shared_address_opens_nobodys_own_phone_address_or_access_needs() {
         "access_needs": private[3], "household": her});
     let him = id(&call(node, "POST", "customers", &otto).await.expect(201));
     call(node, "POST", "memberships", &json!({"scheme": friends, "customer": him})).await.expect(201);
+    let hold = node.staff("POST", &Fixture::build(node).await.holds_path(), &json!({"places": ["1-1"]})).await;
+    let paid = json!({"holds": [id(&hold.expect(201))], "customer": him});
+    let order = sell(node, paid, json!({"name": "Otto", "email": HOME, "phone": private[1]})).await.expect(201);
+    assert_eq!(order["buyer"]["phone"], private[1], "staff see it");
+    let orders = sign_in_by_link(node, HOME).await.request(node, "GET", "/api/v1/account/orders", NONE).await;
+    let orders = orders.expect(200).to_string();
+    assert!(orders.contains(&id(&order)) && !orders.contains(private[1]), "{orders}");
     for (email, is_shown) in [(HOME, false), (private[0], true)] {
         let device = sign_in_by_link(node, email).await;
         for path in ["/api/v1/account/customer-records", "/api/v1/account/data"] {

@@ -29,7 +29,7 @@ impl Story {
         let is_valid = |code: &Code| *code != Code::OneFree && (*code != Code::Half || date < 2);
         let fair = Fair {
             code: group.iter().find_map(|one| one.code).filter(is_valid),
-            has_no_fees: group.iter().all(|one| one.has_no_fees),
+            has_no_fees: group.iter().all(|one| one.has_no_fees && one.share.is_none()),
             ..self.tariff.ticket((date, kinds[0]))
         };
         let order = self.house.office.latest(id);

@@ -70,8 +70,18 @@ impl Story {
         own.map(|(id, _)| count(&self.house.office.latest(*id))).sum()
     }
 
+    pub(super) fn uses_of_perks(&self, customer: usize, date: usize) -> [usize; 2] {
+        [Perk::Companion, Perk::Discount].map(|perk| self.uses(customer, date, perk))
+    }
+
     /// Gives a new hold's tickets their benefits. Where two would save the same to within rounding, either may get one.
-    pub(super) fn enter_member(&self, (customer, membership): (usize, u128), order: &Order, fair: &mut [Fair]) {
+    pub(super) fn enter_member(
+        &self,
+        (customer, membership): (usize, u128),
+        [companions, discounts]: [usize; 2],
+        order: &Order,
+        fair: &mut [Fair],
+    ) {
         let (benefits, date) = (&self.house.state().scheme(FRIENDS).unwrap().details.benefits, fair[0].date);
         // The tickets that an unpaid exchange is going to give take uses too.
         let unpaid = |benefit| {
@@ -86,12 +96,12 @@ impl Story {
             Some(FairMember { membership, waives_fees: benefits.waives_fees, perk, is_used: perk.is_some() })
         };
         let paid = fair.iter().filter(|one| one.price() > 0).count();
-        for (perk, benefit, most) in [
-            (Perk::Companion, Benefit::Companion, usize::from(benefits.has_free_companion && paid > 1)),
-            (Perk::Discount, Benefit::Price, ALLOWANCE),
+        for (perk, benefit, most, uses) in [
+            (Perk::Companion, Benefit::Companion, usize::from(benefits.has_free_companion && paid > 1), companions),
+            (Perk::Discount, Benefit::Price, ALLOWANCE, discounts),
         ] {
             let saving = |one: &Fair| one.price() - Fair { member: member(Some(perk)), ..*one }.price();
-            let left = most.saturating_sub(self.uses(customer, date, perk) + unpaid(benefit));
+            let left = most.saturating_sub(uses + unpaid(benefit));
             let mut open: Vec<_> =
                 fair.iter_mut().zip(&order.tickets).filter(|(one, _)| one.member.is_none()).collect();
             open.retain(|(one, _)| saving(one) > 0);

@@ -293,6 +293,8 @@ impl Story {
         // While two people are one customer, they share their memberships. The hidden type gets no member's discount.
         let is_member = action == Action::BuyAsMember && self.world.merged.is_none() && code != Some(Code::Club);
         let member = is_member.then(|| self.as_member(customer, &mut first, rng));
+        // The sale may take a member's own returned seat, whose perk still counts while they choose.
+        let uses = self.uses_of_perks(customer, date);
         let mut holds = vec![self.house.hold(by, first)?];
         self.house.lines = self.house.state().fund(FUND).is_some().then(|| self.house.random_lines(date, rng));
         self.house.lines.iter_mut().for_each(|lines| lines.memberships.extend(member.clone().and_then(|(_, new)| new)));
@@ -321,7 +323,12 @@ impl Story {
             reference::enter(code, &mut fair[..order.parts[0].places.count() as usize]);
         }
         if let Some((membership, _)) = member {
-            self.enter_member((customer, membership), &order, &mut fair[..order.parts[0].places.count() as usize]);
+            self.enter_member(
+                (customer, membership),
+                uses,
+                &order,
+                &mut fair[..order.parts[0].places.count() as usize],
+            );
         }
         // Of tickets that are equally dear, any may be the free one.
         let mut dearest_first: Vec<_> = fair.iter_mut().zip(&order.tickets).filter(|_| has_waiver).collect();

@@ -38,6 +38,8 @@ struct Story {
     brought_back: BTreeSet<RightId>,
     /// The rights that have had other seats than their party's own.
     moved: BTreeSet<RightId>,
+    /// The rights whose tier had no room for them when the second date went ahead.
+    crowded_out: BTreeSet<RightId>,
     seen: BTreeMap<&'static str, u32>,
 }
 
@@ -116,7 +118,13 @@ impl Story {
             self.theatre.office.refund(&order, &[], false).unwrap();
             self.theatre.wait(0);
             let now = self.theatre.state().seat_right(right.id).unwrap();
-            assert_eq!((&now.state, self.theatre.seats(now)), (&RightState::Open, self.theatre.seats(right)));
+            let places =
+                self.theatre.seats(right).into_iter().map(|seat| self.theatre.on_each_date(seat)).collect_vec();
+            assert_eq!(
+                (&now.state, self.theatre.seats(now)),
+                (&RightState::Open, self.theatre.seats(right)),
+                "{places:?}"
+            );
             return Some("undone at the desk");
         }
         if order.online().is_some() && self.rng.percent(70) {
@@ -137,6 +145,9 @@ impl Story {
             (ShowtimeState::OnSale, "went ahead")
         };
         self.theatre.set_date(1, state);
+        let rights = self.theatre.rights().into_iter().filter(|right| right.state.is_undecided());
+        let crowded_out = rights.filter(|right| self.is_crowded_out(right, 1)).map(|right| right.id).collect_vec();
+        self.crowded_out.extend(crowded_out.into_iter().filter(|_| state == ShowtimeState::OnSale));
         what
     }
 
@@ -281,8 +292,7 @@ impl Story {
             seats.iter().any(|own| price(*own) == price(*seat))
                 && self.theatre.on_each_date(*seat)[nth] == PlaceState::Free
         };
-        nth == 1
-            && right.blocked_on(self.theatre.state(), date(self.theatre.season, nth)).is_empty()
+        right.blocked_on(self.theatre.state(), date(self.theatre.season, nth)).is_empty()
             && (0..SEATS).filter(is_usable).count() < seats.len()
     }
 
@@ -294,11 +304,12 @@ impl Story {
             matches!(right.state, RightState::Draft | RightState::Open | RightState::Moving(_))
                 && right.active_hold(state).is_none()
         };
+        let is_unblocked = |right: &SeatRight, nth| right.blocked_on(state, date(theatre.season, nth)).is_empty();
         let places = |right: &SeatRight| {
             let substitutes = offers.of(right).unwrap().substitutes;
             let on = |nth: usize| match substitutes.iter().find(|(id, _)| *id == date(theatre.season, nth)) {
                 Some((_, places)) => places.iter().copied().map(seat_of).collect(),
-                None if self.is_crowded_out(right, nth) => Vec::new(),
+                None if self.crowded_out.contains(&right.id) && is_unblocked(right, nth) => Vec::new(),
                 None => theatre.seats(right),
             };
             (right.id, (0..DATES).flat_map(|nth| on(nth).into_iter().map(move |seat| (nth, seat))).collect())
@@ -429,8 +440,10 @@ fn no_right_is_lost_doubled_or_sold_over_three_seasons() {
         let mut theatre = Theatre::new(3, |_, package| package.is_continuing = seed.is_multiple_of(2));
         theatre.office.is_strict = false;
         theatre.office.enable_transfers(100);
-        let (rng, (since, blocked, transfers, brought_back, moved)) = (Rng::new(seed, 4), Default::default());
-        let mut story = Story { theatre, rng, people: 0, since, blocked, transfers, brought_back, moved, seen };
+        let (rng, (since, blocked, transfers, brought_back, moved, crowded_out)) =
+            (Rng::new(seed, 4), Default::default());
+        let mut story =
+            Story { theatre, rng, people: 0, since, blocked, transfers, brought_back, moved, crowded_out, seen };
         for _ in 0..14 {
             story.theatre.wait(1_000);
             story.subscribe();
