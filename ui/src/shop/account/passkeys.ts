@@ -6,7 +6,7 @@ export const canBeUsed = 'PublicKeyCredential' in globalThis && 'parseCreationOp
 /** What somebody who unlocked a device gets, or nothing for whoever thought better of it. */
 async function unlocked(asks: Promise<Credential | null>): Promise<Record<string, never> | undefined> {
   try {
-    return ((await asks) as PublicKeyCredential | null)?.toJSON() as Record<string, never>;
+    return ((await asks) as PublicKeyCredential | null)?.toJSON() as unknown as Record<string, never>;
   } catch (error) {
     if (error instanceof DOMException && ['NotAllowedError', 'AbortError'].includes(error.name)) return undefined;
     throw error;
