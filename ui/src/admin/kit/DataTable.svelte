@@ -27,7 +27,7 @@
     <thead>
       <tr>
         {#each columns as column, n (n)}
-          {@const heading = typeof column === 'string' ? { name: column } : column}
+          {const heading = $derived(typeof column === 'string' ? { name: column } : column)}
           {#if heading.name}
             <th scope="col" class={heading.class}>
               {#if heading.isHidden}<span class="vh">{heading.name}</span>{:else}{heading.name}{/if}

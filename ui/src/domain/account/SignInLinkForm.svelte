@@ -51,7 +51,7 @@
     <input type="email" autocomplete="email" required maxlength="200" bind:value={email} />
   </label>
   {#if work.problem}<ProblemBox problem={work.problem} />{/if}
-  <button class="button" class:main={isMain}>{t('signin.send')}</button>
+  <button class={['button', { main: isMain }]}>{t('signin.send')}</button>
   <div role="status">
     {#if sentTo}<p class="note good" data-sent>{t('signin.sent', { email: sentTo })}</p>{/if}
   </div>

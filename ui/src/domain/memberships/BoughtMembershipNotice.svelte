@@ -15,7 +15,7 @@
 </script>
 
 {#if membership.gift_url}
-  {@const url = membership.gift_url}
+  {const url = $derived(membership.gift_url)}
   <div class="small">{t('members.bought.pass')}</div>
   <p class="row no-print">
     <a class="button main small" href="/o/{order.id}?voucher={membership.id}{here.hash}">

@@ -35,14 +35,14 @@
 </script>
 
 {#snippet row(line: Schemas['OrderLine'], state: string, addition?: Schemas['OrderAddition'])}
-  {@const status = statusOf(line, state)}
-  {@const performance = line.showtime && !line.whole_event && performanceOf(line.showtime)}
-  {@const part = !addition && partRefunded(line)}
+  {const status = $derived(statusOf(line, state))}
+  {const performance = $derived(line.showtime && !line.whole_event && performanceOf(line.showtime))}
+  {const part = $derived(!addition && partRefunded(line))}
   <li data-line={line.kind}>
     <div>
       <strong>{lineName(line)}</strong>
       {#if status}
-        <span class="tag" class:ok={status === 'to_collect'} class:warn={status === 'unpaid'}>
+        <span class={['tag', { ok: status === 'to_collect', warn: status === 'unpaid' }]}>
           {#if part}<Filled text={t('lines.partly_refunded')} sum={money(part)} />
           {:else if status === 'refunded' && !addition && wasDonated(order, line)}{t('lines.donated')}
           {:else}{t(`lines.${status}`)}{/if}
@@ -53,7 +53,8 @@
       {/if}
       {#if performance}<div class="small dim">{performance}</div>{/if}
       {#if line.gift?.code && !status}
-        {@const { code, balance, message } = line.gift}
+        {const code = $derived(line.gift.code)}
+        {const { balance, message } = $derived(line.gift)}
         <div data-code><Filled text={t('lines.code')} {code} /></div>
         {#if balance && balance.amount !== line.price.amount}
           <div class="small"><Filled text={t('lines.balance')} sum={money(balance)} /></div>
@@ -61,7 +62,7 @@
         {#if message}<div class="small dim message" translate="no">{message}</div>{/if}
       {/if}
       {#if line.membership && !status && isForBuyer}
-        {@const { membership } = line}
+        {const membership = $derived(line.membership)}
         {#await import('$domain/memberships/BoughtMembershipNotice.svelte') then { default: Bought }}<Bought
             {membership}
             {order}

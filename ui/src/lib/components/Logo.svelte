@@ -22,8 +22,7 @@
 </script>
 
 <span
-  class:plain={tone?.isPlain}
-  class:outlined={tone && !tone.isPlain}
+  class={{ plain: tone?.isPlain, outlined: tone && !tone.isPlain }}
   style:--file="url({file.url})"
   style:--on-light={inkOn(paper[0] || '#fffdfc')}
   style:--on-dark={inkOn(paper[1] || '#150e12')}
@@ -31,7 +30,7 @@
   <img
     src={file.url}
     {alt}
-    class:wide={file.width > 6 * file.height}
+    class={{ wide: file.width > 6 * file.height }}
     width={file.width}
     height={file.height}
     {onload}

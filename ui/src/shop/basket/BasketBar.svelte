@@ -56,7 +56,7 @@
   };
 </script>
 
-<div class="basket-bar no-print" class:alone={isAlone} class:timed={active.length}>
+<div class={['basket-bar no-print', { alone: isAlone, timed: active.length }]}>
   {#if active.length}<BasketTimer {basket} isElsewhere />{/if}
   {#if stillLapsed.length}
     <section class="band" aria-label={t('basket.title')} tabindex="-1" bind:this={notice}>

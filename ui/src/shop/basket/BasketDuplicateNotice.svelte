@@ -27,7 +27,7 @@
 </script>
 
 {#if line}
-  {@const kind = earlier ? 'held' : 'unpaid'}
+  {const kind = $derived(earlier ? 'held' : 'unpaid')}
   <div class="note warn" role="alert">
     <h2>{t(`basket.twice.${kind}`, { title: line.title, when: line.when })}</h2>
     <p class="row">

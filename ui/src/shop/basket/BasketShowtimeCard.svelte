@@ -153,9 +153,11 @@
         {#if line.isActive}
           {#if season}<season.Held {hold} dates={season.evenings} />{:else}<ul class="plain">
               {#each tickets as ticket (ticket.key)}
-                {@const price = priceOf(ticket)}
+                {const price = $derived(priceOf(ticket))}
                 <li data-ticket={ticket.key}>
-                  <strong class:whole={shortName(ticket).length > SHORT_MAX}><Exact text={shortName(ticket)} /></strong>
+                  <strong class={{ whole: shortName(ticket).length > SHORT_MAX }}>
+                    <Exact text={shortName(ticket)} />
+                  </strong>
                   {#if ticket.ticket_types}
                     <!-- The price comes first, so that a long name cannot push it out of sight. -->
                     <select
@@ -165,7 +167,7 @@
                       onchange={(changed) => setType(changed.currentTarget, ticket.key)}
                     >
                       {#each ticket.ticket_types as type (type.id)}
-                        {@const left = type.id === ticket.ticket_type ? undefined : quotas?.get(type.id)}
+                        {const left = $derived(type.id === ticket.ticket_type ? undefined : quotas?.get(type.id))}
                         <option value={type.id} disabled={left === 0}>
                           {typePrice(hold, ticket, type)} · {left === undefined
                             ? inLanguage(type.name)

@@ -51,7 +51,7 @@
   <tbody>
     {#each rows as { text, when, hold } (hold.id)}{@render row(text, ticketsTotal(hold), '', when)}{/each}
     {#if codes}
-      {@const text = t('promo.once', { code: list(repeatedCodes(rows)) })}
+      {const text = $derived(t('promo.once', { code: list(repeatedCodes(rows)) }))}
       {@render row(text, { ...receipt.total, amount: codes })}
     {/if}
     {#if discount?.amount}{@render row(reductionName({ reason: 'voucher', code: promo }), {

@@ -1,6 +1,6 @@
 <!-- Who is buying, and the answers to the events' questions. Its submit button is in the panel below it. -->
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import { meta } from '$lib/api/client';
   import { missing } from '$domain/orders/questions';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
@@ -12,7 +12,7 @@
   let { details = $bindable(), questions, namesEvents, onsubmit }: Props = $props();
   let wrong: Record<string, string> = $state({});
   let summary: HTMLElement | undefined = $state();
-  let isEditing = $state(!details.isRemembered);
+  let isEditing = $state(untrack(() => !details.isRemembered));
   let meant: typeof import('$lib/components/misspelt').meant | undefined = $state.raw();
   const suggestion = $derived(meant?.(details.buyer.email));
   onMount(

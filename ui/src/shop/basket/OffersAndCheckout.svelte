@@ -39,7 +39,7 @@
   });
 </script>
 
-<div class="offers" class:waiting={!isShown} class:late={areOffersLate}>
+<div class={['offers', { waiting: !isShown, late: areOffersLate }]}>
   <!-- A house that takes no payments online gives only free tickets here. -->
   {#if !provider.isMissing}
     {#if hasMemberships}
@@ -59,7 +59,7 @@
     {/if}
   {/if}
 </div>
-<div class="checkout" class:waiting={!isShown}>
+<div class={['checkout', { waiting: !isShown }]}>
   <CheckoutForm
     {contents}
     {lines}

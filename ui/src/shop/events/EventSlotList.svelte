@@ -15,7 +15,7 @@
 
 <SlotDayPicker {event} {loaded} onday={keepDay} {onslots}>
   {#snippet tile(slot, shownDay)}
-    <a class="slot" class:bookable={sells(slot, now())} href={pathOf(slot, now())} onclick={() => keepDay(shownDay)}>
+    <a class={['slot', { bookable: sells(slot, now()) }]} href={pathOf(slot, now())} onclick={() => keepDay(shownDay)}>
       <strong><Exact text={weekdayMark(slot) + time(slot.starts_at, zone(slot))} /></strong>
       <span class="small">{leftIn(slot, now())}</span>
     </a>

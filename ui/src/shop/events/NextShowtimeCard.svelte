@@ -34,10 +34,10 @@
 </script>
 
 {#if next}
-  {@const sells = wayTo(next, now()) === 'seats'}
-  {@const price = isOpen(next, now()) ? lowest(next) : undefined}
-  {@const link = mainLink(next)}
-  {@const label = isOpen(next, now()) && next !== coming[0] ? 'next.available' : 'next.date'}
+  {const sells = $derived(wayTo(next, now()) === 'seats')}
+  {const price = $derived(isOpen(next, now()) ? lowest(next) : undefined)}
+  {const link = $derived(mainLink(next))}
+  {const label = $derived(isOpen(next, now()) && next !== coming[0] ? 'next.available' : 'next.date')}
   <div class="next-date">
     <p>
       <span class="dim">{t(coming.length === 1 || wanted.length ? 'next.only' : label)}</span>

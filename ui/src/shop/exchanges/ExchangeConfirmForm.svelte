@@ -99,7 +99,7 @@
 <svelte:window onpageshow={() => showOrder?.()} />
 
 {#if preview}
-  {@const { difference } = preview}
+  {const { difference } = $derived(preview)}
   <ExchangeDifferenceSummary {preview} />
   {#if difference.amount > 0}<ExchangeGiftVoucherForm
       bind:this={giftCode}

@@ -16,7 +16,7 @@
 <p class="figure" role="status" data-difference>
   {#if difference.amount}
     {t(difference.amount > 0 ? 'change.pay' : 'change.get')}
-    <span class:good={difference.amount < 0}><Exact text={money(unsigned(difference))} /></span>
+    <span class={{ good: difference.amount < 0 }}><Exact text={money(unsigned(difference))} /></span>
   {:else}{t('change.nothing')}{/if}
 </p>
 {#if fee.amount}

@@ -83,7 +83,7 @@
       />
     </div>
   {/if}
-  <p class="note small" class:good={isSame} data-new-seats>
+  <p class={['note small', { good: isSame }]} data-new-seats>
     {#if hold.places.length}<strong>{t(isSame ? 'change.same' : 'change.new', { n: places.length })}:</strong>{/if}
     <Exact text={describe(places)} />
     {#each noted as seat (seat.id)}

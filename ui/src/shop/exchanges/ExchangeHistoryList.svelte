@@ -24,7 +24,7 @@
 </h2>
 <ul class="plain stack small" data-exchanges>
   {#each order.exchanges ?? [] as { id, at, tickets, new_tickets, difference } (id)}
-    {@const [before, after] = [summary(tickets), summary(new_tickets)]}
+    {const [before, after] = $derived([summary(tickets), summary(new_tickets)])}
     <li>
       <strong>{day(at, zone)}</strong><br />
       {#if before && before !== after}<span class="dim">{t('change.was')} <Exact text={before} /></span><br />{/if}

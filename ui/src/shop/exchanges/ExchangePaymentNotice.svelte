@@ -39,8 +39,8 @@
 
 <div class="no-print" role="status" data-exchange={exchange.state}>
   {#if exchange.state === 'pending'}
-    {@const isConfirming = payment.state === 'capturing' || payment.state === 'captured'}
-    {@const isDeclined = !!payment.declined && !isConfirming}
+    {const isConfirming = $derived(payment.state === 'capturing' || payment.state === 'captured')}
+    {const isDeclined = $derived(!!payment.declined && !isConfirming)}
     <div class="note {isDeclined ? 'bad' : 'warn'}">
       <h2>
         {#if isConfirming}{t('status.confirming')}
@@ -77,7 +77,7 @@
     </div>
     {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
   {:else if hasGivenUp || hasJustFailed(order)}
-    <div class="note" class:warn={!hasGivenUp}>
+    <div class={['note', { warn: !hasGivenUp }]}>
       <h2>{t(hasGivenUp ? 'change.given_up' : areUntouched ? 'change.failed.kept' : 'change.failed.none')}</h2>
       <p>
         {#if !hasGivenUp}{t(areUntouched ? 'change.failed.payment' : 'change.failed.tickets')}{/if}

@@ -30,7 +30,7 @@
             <s>{dayShort(old.starts_at, old.zone ?? 'UTC')}, <Exact text={time(old.starts_at, old.zone ?? 'UTC')} /></s>
           {/if}
         </p>
-        <h1 tabindex="-1" use:announce>
+        <h1 tabindex="-1" {@attach announce}>
           <Exact text={dayAndTime(showtime.starts_at, showtime.zone ?? 'UTC')} />{lastDay(showtime)}
         </h1>
         {@render children()}

@@ -87,7 +87,7 @@
         href={booking.draft.hold ? review : stepLink({ change, event: showtime.event })}
         text={t('change.back')}
       />
-      <h1 tabindex="-1" use:announce>{house.count ? t('pick.choose', { n: size }) : t('choose.tickets')}</h1>
+      <h1 tabindex="-1" {@attach announce}>{house.count ? t('pick.choose', { n: size }) : t('choose.tickets')}</h1>
       <p class="small">
         {show.event.title}, <Exact text={dayAndTime(showtime.starts_at, showtime.zone ?? 'UTC')} />{lastDay(showtime)}
       </p>

@@ -119,7 +119,7 @@
         busy={holding.busy ? chosen : undefined}
         onchoose={choose}
       />{/key}
-    {#if holding.problem}<div use:reveal><ProblemBox problem={explained(holding.problem, true)} /></div>{/if}
+    {#if holding.problem}<div {@attach reveal}><ProblemBox problem={explained(holding.problem, true)} /></div>{/if}
   {:else if hasManyDates || firstDay}
     <label class="field">
       <span>{t('change.from')}</span>
@@ -130,7 +130,7 @@
     <h2>{month}</h2>
     <ol class="plain">
       {#each proposals?.filter((one) => monthOf(one) === month) ?? [] as proposal (proposal.showtime)}
-        {@const isChosen = chosen === proposal.showtime}
+        {const isChosen = $derived(chosen === proposal.showtime)}
         <li data-date={proposal.showtime}>
           <ExchangeShowtimeRow
             {proposal}

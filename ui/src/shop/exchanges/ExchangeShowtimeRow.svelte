@@ -37,7 +37,7 @@
     </span>
   </span>
   {#if difference}
-    <span class="cost" class:good={difference.amount < 0}>
+    <span class={['cost', { good: difference.amount < 0 }]}>
       {#if difference.amount}
         <b><Exact text={money(unsigned(difference), true)} /></b>
         {t(difference.amount > 0 ? 'change.row.pay' : isCredit ? 'change.row.credit' : 'change.row.back')}

@@ -48,11 +48,10 @@
     <div>
       <SlotDayPicker {event} {loaded} onday={keepDay}>
         {#snippet tile(slot)}
-          {@const isBooked = slot.id === showtime.id && slot.state !== 'cancelled'}
-          {@const canMove = !isBooked && hasRoom(slot, tickets.length, now())}
+          {const isBooked = $derived(slot.id === showtime.id && slot.state !== 'cancelled')}
+          {const canMove = $derived(!isBooked && hasRoom(slot, tickets.length, now()))}
           <button
-            class="slot"
-            class:bookable={canMove}
+            class={['slot', { bookable: canMove }]}
             type="button"
             disabled={!canMove}
             onclick={() => onchoose(slot.id, () => proposedFor(slot))}

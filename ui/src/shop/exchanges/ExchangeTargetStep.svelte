@@ -126,7 +126,7 @@
 {:else if !hold && booking.tickets.length > mostAtOnce(show.showtime)}
   <div class="wrap">
     <ExchangeBackLink href={stepLink({ change: booking.showtime.id, event: show.event.id })} text={t('change.dates')} />
-    <h1 tabindex="-1" use:announce>{t('change.title')}</h1>
+    <h1 tabindex="-1" {@attach announce}>{t('change.title')}</h1>
     <GroupLimitNotice {booking} showtime={show.showtime} />
   </div>
 {:else if hold && !isChoosing}

@@ -32,8 +32,10 @@
 
 <div class="stack">
   {#each places as place, n (n)}
-    {@const types = tiers.find(({ id }) => id === place.tier)?.types.filter((type) => suits(type, place)) ?? []}
-    {@const current = types.find(({ id }) => id === (place.ticket_type ?? undefined))}
+    {const types = $derived(
+      tiers.find(({ id }) => id === place.tier)?.types.filter((type) => suits(type, place)) ?? [],
+    )}
+    {const current = $derived(types.find(({ id }) => id === (place.ticket_type ?? undefined)))}
     <label class="field small">
       <span><Exact text={describe([place])} /></span>
       <select bind:value={() => place.ticket_type ?? '', (type) => setType(n, type)}>

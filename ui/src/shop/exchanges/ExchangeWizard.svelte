@@ -109,7 +109,7 @@
     <section class="paper">
       <div class="wrap head">
         <ExchangeBackLink href={orderLink()} text={t('back.order')} />
-        <h1 tabindex="-1" use:announce>{t('change.title')}</h1>
+        <h1 tabindex="-1" {@attach announce}>{t('change.title')}</h1>
         <p class="small">
           <strong>{event.title}</strong><br />
           <Filled text={t('change.booked')} when={dayAndTime(showtime.starts_at, zone) + lastDay(showtime)} /><br />
@@ -133,8 +133,8 @@
               <fieldset>
                 <legend class="vh">{t('change.which')}</legend>
                 {#each valid as ticket (ticket.id)}
-                  {@const isRefused = !options[ticket.id]?.exchange}
-                  {@const notes = seatNotes({ attributes: attributesOf(order, ticket) })}
+                  {const isRefused = $derived(!options[ticket.id]?.exchange)}
+                  {const notes = $derived(seatNotes({ attributes: attributesOf(order, ticket) }))}
                   <label class="check small">
                     <input
                       type="checkbox"

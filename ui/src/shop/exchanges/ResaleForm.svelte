@@ -57,10 +57,17 @@
     </p>
   {/if}
   {#each tickets as ticket (ticket.id)}
-    {@const amount = options[ticket.id]?.resale?.amount}
+    {const amount = $derived(options[ticket.id]?.resale?.amount)}
     {#if amount}
       <label class="check">
-        <input type="checkbox" value={ticket.id} bind:group={chosenIds} />
+        <input
+          type="checkbox"
+          value={ticket.id}
+          bind:checked={
+            () => chosenIds.includes(ticket.id),
+            (on) => (chosenIds = on ? [...chosenIds, ticket.id] : chosenIds.filter((id) => id !== ticket.id))
+          }
+        />
         <span>
           <Exact text={nameOf(ticket)} /><br />
           <span class="small"><Filled text={t('resale.amount')} sum={money(amount)} /></span>

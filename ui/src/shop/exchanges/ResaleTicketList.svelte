@@ -38,10 +38,10 @@
     <h2 id="returned" tabindex="-1">{t('resale.list')}</h2>
     <ul class="plain stack">
       {#each tickets as ticket (ticket.id)}
-        {@const resale = STATES.find((one) => one === ticket.resale)}
+        {const resale = $derived(STATES.find((one) => one === ticket.resale))}
         {#if resale}
-          {@const isUnsold = resale === 'offered' && Date.parse(ticket.starts_at) < now()}
-          {@const before = returnedSeat(order.history, ticket)}
+          {const isUnsold = $derived(resale === 'offered' && Date.parse(ticket.starts_at) < now())}
+          {const before = $derived(returnedSeat(order.history, ticket))}
           <li class="row" data-resale={resale}>
             <span class="about">
               <strong id="returned-{ticket.id}"><Exact text={nameOf(ticket)} /></strong><br />
@@ -72,7 +72,7 @@
   </section>
 {/if}
 {#if taken}
-  <p class="note good no-print" tabindex="-1" use:focus>
+  <p class="note good no-print" tabindex="-1" {@attach focus}>
     {t('resale.taken')}
     {#if returnedSeat(order.history, taken)}<Filled text={t('resale.taken.moved')} seat={seatName(taken.label)} />{/if}
   </p>

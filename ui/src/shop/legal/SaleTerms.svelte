@@ -66,7 +66,7 @@
 
 <!-- A sentence whose part in square brackets is a link. It opens in a new tab, so the form stays as it is. -->
 {#snippet linked(text: string, path: string, label?: string)}
-  {@const [before, inside, after] = text.split(/[[\]]/)}
+  {const [before, inside, after] = $derived(text.split(/[[\]]/))}
   {before}<a href="{path}?of={organization}" target="_blank">{label ?? inside}</a>{after}
 {/snippet}
 

@@ -41,7 +41,7 @@
   }
 </script>
 
-<div class="note" class:good={isDone} tabindex="-1" bind:this={outcome} data-notice={notice.state}>
+<div class={['note', { good: isDone }]} tabindex="-1" bind:this={outcome} data-notice={notice.state}>
   <h2>{t(`withdraw.${isDone ? 'done' : 'sent'}.${notice.kind}`)}</h2>
   {#if isDone}
     <p><WithdrawalEffectText {notice} /></p>

@@ -31,8 +31,8 @@
 </script>
 
 {#each grouped(records, ({ organization }) => organization) as [organization, people] (organization)}
-  {@const name = people[0]?.organization_name ?? ''}
-  {@const consents = people.flatMap((person) => person.consents)}
+  {const name = $derived(people[0]?.organization_name ?? '')}
+  {const consents = $derived(people.flatMap((person) => person.consents))}
   <h2>{t('record.title', { name })}</h2>
   {#each people as { id, details } (id)}
     <p class="details">
@@ -44,7 +44,7 @@
   <p class="small dim">{t('record.change')}</p>
   <h3>{t('record.news')}</h3>
   {#each CHANNELS as channel (channel)}
-    {@const wording = t(`record.${channel}`, { name })}
+    {const wording = $derived(t(`record.${channel}`, { name }))}
     <label class="check">
       <input
         type="checkbox"

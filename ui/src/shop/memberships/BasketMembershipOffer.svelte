@@ -134,7 +134,7 @@
     >
       {#if isJoined}<AlreadyJoinedNotice {organization} />{/if}
       {#each offered.filter(({ id }) => !hasJoined(id)) as scheme (scheme.id)}
-        {@const amount = saving(scheme)}
+        {const amount = $derived(saving(scheme))}
         <div class="panel">
           <h2 class="scheme">{inLanguage(scheme.name)} · <MembershipPrice {scheme} /></h2>
           <MembershipBenefitList {scheme} />
@@ -159,7 +159,7 @@
   <section class="stack" aria-labelledby="basket-membership" bind:this={section}>
     <h2 id="basket-membership" tabindex="-1">{t('members.offer.added')}</h2>
     {#each joined as id (id)}
-      {@const scheme = schemes.find((one) => one.id === id)}
+      {const scheme = $derived(schemes.find((one) => one.id === id))}
       <div class="panel" data-joining>
         {#if scheme}
           <h3>{inLanguage(scheme.name)} · <MembershipPrice {scheme} /></h3>
@@ -173,8 +173,8 @@
         <p class="small dim">{without.length ? '' : t('members.offer.added.more')} {t('members.scheme.once')}</p>
         <p class="small">{t(scheme?.tickets_in_all ? 'members.visits.further' : 'members.scheme.further')}</p>
         {#if blocked?.scheme === id}
-          {@const asked = blocked}
-          {@const titles = list([...new Set(asked.lines.map(({ title }) => title))])}
+          {const asked = $derived(blocked)}
+          {const titles = $derived(list([...new Set(asked.lines.map(({ title }) => title))]))}
           <div class="note warn" role="alert">
             <p>{t(asked.isPresale ? 'members.offer.needed.presale' : 'members.offer.needed', { titles })}</p>
             <div class="row">

@@ -39,6 +39,6 @@
     {#if problem}<ProblemBox {problem} />{/if}
   </fieldset>
 {:else if members[0]}
-  {@const [{ organization, name, email }] = members}
+  {const { organization, name, email } = $derived(members[0])}
   <p class="small"><a href="/member?of={organization}">{t('members.offer.member', { name: name || email })}</a></p>
 {/if}

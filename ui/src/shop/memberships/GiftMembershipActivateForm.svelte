@@ -60,7 +60,7 @@
       <p class="small"><a href="/privacy?of={gift.scheme.organization}" target="_blank">{t('nav.privacy')}</a></p>
     </form>
   {:else}
-    <p class="note" class:good={activatedFor} role="alert">
+    <p class={['note', { good: activatedFor }]} role="alert">
       {activatedFor ? t('members.present.done', { email: activatedFor }) : t('members.present.used')}
     </p>
     <p><a class="button" href={home()}>{t('back.programme')}</a></p>

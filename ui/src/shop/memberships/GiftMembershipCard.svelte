@@ -16,7 +16,7 @@
     <MembershipBenefitList scheme={gift.scheme} />
     <p class="small">{t('members.present.months', { n: gift.months })}</p>
   </div>
-  <div class="link" class:opened={isOpened}>
+  <div class={['link', { opened: isOpened }]}>
     <img src={asAddress(gift.qr_svg)} alt="" />
     <p class="small">{t('members.present.how')}<br /><span translate="no" data-gift-link>{url}</span></p>
   </div>

@@ -31,7 +31,7 @@
 </script>
 
 <section class="stack" data-card={card.state}>
-  <div class="card" class:over={!isGood}>
+  <div class={['card', { over: !isGood }]}>
     <div>
       <div class="small">{house}</div>
       <svelte:element this={isBrief ? 'h3' : 'h2'} class="scheme">{inLanguage(card.scheme_name)}</svelte:element>
@@ -59,8 +59,7 @@
   {#if scheme && isOnSale(scheme) && card.state !== 'upcoming' && !isCancelled && !(isBrief && isGood)}
     <p>
       <a
-        class="button"
-        class:main={isReminded || !isGood}
+        class={['button', { main: isReminded || !isGood }]}
         href="/join?of={scheme.organization}&scheme={scheme.id}&customer={member.customer}"
       >
         <span>

@@ -87,7 +87,7 @@
       {/each}
       {#if people.some(({ packages }) => packages.length) || cards.some(({ state }) => isValid(state))}
         <p>{t(cards.some(({ state }) => isValid(state)) ? 'members.member.device' : 'members.member.subscriber')}</p>
-        <p><a class="button" class:main={!query.has('renew')} href={home()}>{t('members.member.book')}</a></p>
+        <p><a class={['button', { main: !query.has('renew') }]} href={home()}>{t('members.member.book')}</a></p>
       {:else if !cards.length}
         {#if member}<p class="say">{t('members.member.none', { email: member.email })}</p>{/if}
         <SignInLinkForm showtime={query.get('show') ?? undefined} />

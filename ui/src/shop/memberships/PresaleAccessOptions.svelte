@@ -47,13 +47,13 @@
 
 {#if isJoined}<AlreadyJoinedNotice organization={sale.organization} {showtime} />{/if}
 {#each schemes as scheme (scheme.id)}
-  {@const presale = presales.find((one) => one.scheme === scheme.id)}
+  {const presale = $derived(presales.find((one) => one.scheme === scheme.id))}
   {#if (presale || onlyFor.includes(scheme.id)) && !hasJoined(scheme.id)}
     <section>
       <h3>{inLanguage(scheme.name)} · <MembershipPrice {scheme} /></h3>
       <MembershipBenefitList {scheme} />
       {#if onjoin && (presale ? hasBegun(presale.from, now()) : !presales.length)}
-        <button class="button" class:main={!isJoined} type="button" onclick={() => onjoin(scheme.id)}>
+        <button class={['button', { main: !isJoined }]} type="button" onclick={() => onjoin(scheme.id)}>
           {t('members.presale.join')}
         </button>
       {:else}
@@ -81,7 +81,7 @@
       />
       <button class="button">{t('voucher.use')}</button>
     </div>
-    <span id="{id}-wrong" class:wrong role="status">{wrong}</span>
+    <span id="{id}-wrong" class={{ wrong }} role="status">{wrong}</span>
   </form>
 {/if}
 {#if !isJoined && (onlyFor.length || packages.length || presales.some(({ voucher }) => !voucher))}

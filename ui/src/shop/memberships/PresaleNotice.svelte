@@ -24,9 +24,7 @@
     <PresaleTimetable {sale} {zone} namesGeneralSale={false} />
     {#if !sale.queue}
       <a
-        class="button"
-        class:small={!isMain}
-        class:main={isMain && isOpen}
+        class={['button', { small: !isMain, main: isMain && isOpen }]}
         href={seatsLink(sale.id)}
         aria-label={sale.starts_at && !isMain ? `${text}, ${day(sale.starts_at, zone)}` : undefined}
       >

@@ -103,7 +103,7 @@
     </div>
   {/if}
   {#each access.memberships as one, nth (nth)}
-    {@const values = { name: inLanguage(one.name), n: one.tickets_left }}
+    {const values = $derived({ name: inLanguage(one.name), n: one.tickets_left })}
     {#if typeof one.visits_left === 'number'}
       <p class="own" data-visits>{t('members.visits.here', { ...values, n: one.visits_left })}</p>
     {/if}

@@ -37,7 +37,7 @@
     go(`/o/${id}?refunded${open?.token ? `#${open.token}` : ''}`);
 </script>
 
-<li bind:this={element} class:card={season ?? (showtime && tickets.length)}>
+<li bind:this={element} class={{ card: season ?? (showtime && tickets.length) }}>
   {#if open?.order && season && booking.package}
     <season.Season {open} order={open.order} id={booking.package} href={booking.href} onrefunded={showRefunded} />
   {:else if open && showtime && tickets.length}

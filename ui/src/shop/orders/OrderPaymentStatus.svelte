@@ -118,7 +118,7 @@
   {/if}
 {/snippet}
 {#snippet warning(textId: string, close: () => void)}
-  {@const canChange = basketLink && !obstacles.length}
+  {const canChange = $derived(basketLink && !obstacles.length)}
   <p id={textId}>{offerText ?? t('order.soon')} {canChange ? t('order.soon.change') : ''}</p>
   <div class="row">
     {@render payLink()}
@@ -198,8 +198,8 @@
     {/if}
   </div>
 {:else if order.state === 'failed' || order.state === 'cancelled'}
-  {@const more = renewal ? (`order.${order.state}.renewal` as const) : (`order.${order.state}.more` as const)}
-  {@const offersRefill = basketLink && !renewal && !isBlocked}
+  {const more = $derived(renewal ? (`order.${order.state}.renewal` as const) : (`order.${order.state}.more` as const))}
+  {const offersRefill = $derived(basketLink && !renewal && !isBlocked)}
   <div class="seen" tabindex="-1" data-ending bind:this={ending}>
     <p role="alert">
       {#if order.status === 'timed_out'}<strong>
@@ -214,7 +214,7 @@
         {#if offersRefill}
           <button class="button main" type="button" disabled={work.busy} onclick={change}>{t('order.refill')}</button>
         {/if}
-        {#if !offer}<a class="button" class:main={!offersRefill} href={renewal ? renewalLink(renewal.code) : again}>
+        {#if !offer}<a class={['button', { main: !offersRefill }]} href={renewal ? renewalLink(renewal.code) : again}>
             {t(renewal ? 'back.renewal' : 'choose.again')}
           </a>{/if}
       </p>{/if}

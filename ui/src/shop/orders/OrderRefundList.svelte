@@ -38,8 +38,8 @@
   <h2 class="rule" id="refunds" tabindex="-1">{heading}</h2>
   <ul class="plain">
     {#each groupRefunds(order) as { first, parts, total, shows } (first.id)}
-      {@const askedOn = date(first.asked_at, zone, { day: 'numeric', month: 'long', year: 'numeric' })}
-      {@const isSplit = countAmounts(parts) > 1}
+      {const askedOn = $derived(date(first.asked_at, zone, { day: 'numeric', month: 'long', year: 'numeric' }))}
+      {const isSplit = $derived(countAmounts(parts) > 1)}
       <li data-refund>
         {#each shows as { showtime, title, starts_at: at, zone } (showtime)}
           <div><strong>{title}</strong><br />{dayShort(at, zone)}, <Exact text={time(at, zone)} /></div>
@@ -48,7 +48,7 @@
           {[t('refund.on', { day: askedOn }), reasonOf(first)].filter(Boolean).join(' · ')}
         </div>
         {#if isSplit}<div><strong><Filled text={t('refund.total')} sum={money(total)} /></strong></div>{/if}
-        <div class:parts={isSplit}>
+        <div class={{ parts: isSplit }}>
           {#each parts as refund (refund.id)}
             {#if refund.donated}
               <div class="row">

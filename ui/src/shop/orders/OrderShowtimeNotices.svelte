@@ -18,12 +18,12 @@
 {/snippet}
 
 {#if keptAt}
-  {@const when = `${date(keptAt, zone, { day: 'numeric', month: 'short' })}, ${time(keptAt, zone)}`}
+  {const when = $derived(`${date(keptAt, zone, { day: 'numeric', month: 'short' })}, ${time(keptAt, zone)}`)}
   <div class="note" role="status"><p><Filled text={t('order.kept')} {when} /></p></div>
 {/if}
 {#each open.performances as showtime (showtime.id)}
-  {@const { id, state, reason, moved_from: from } = showtime}
-  {@const zone = showtime.zone ?? 'UTC'}
+  {const { id, state, reason, moved_from: from } = $derived(showtime)}
+  {const zone = $derived(showtime.zone ?? 'UTC')}
   {#if from}
     <div class="note warn" data-moved>
       {#if open.hasSeveral}<p>{open.titleOf(showtime)}</p>{/if}

@@ -86,10 +86,18 @@
       t(preset && preset !== 'refund' ? `return.${preset}.which` : 'return.which')}
   </h2>
   {#each tickets as ticket (ticket.id)}
-    {@const price = prices.get(ticket.id)}
-    {@const notes = seatNotes(ticket.seat ?? {})}
+    {const price = $derived(prices.get(ticket.id))}
+    {const notes = $derived(seatNotes(ticket.seat ?? {}))}
     <label class="check">
-      <input type="checkbox" value={ticket.id} bind:group={chosenIds} onchange={() => (work.problem = undefined)} />
+      <input
+        type="checkbox"
+        value={ticket.id}
+        bind:checked={
+          () => chosenIds.includes(ticket.id),
+          (on) => (chosenIds = on ? [...chosenIds, ticket.id] : chosenIds.filter((id) => id !== ticket.id))
+        }
+        onchange={() => (work.problem = undefined)}
+      />
       <span>
         <Exact text={nameOf(ticket)} />
         {#if notes}<strong>({notes})</strong>{/if}<br />

@@ -21,9 +21,7 @@
 </script>
 
 <div
-  class="pass"
-  class:void={!isUsable}
-  class:door={!!open.ticketId}
+  class={['pass', { void: !isUsable, door: !!open.ticketId }]}
   role="group"
   aria-label={position}
   data-ticket={ticket.id}
@@ -45,7 +43,7 @@
     {:else if !isUsable}
       <span class="tag warn">{t('ticket.no_entry')}</span>
     {:else if open.changes && justIssued.length && justIssued.length < open.tickets.length}
-      <span class="tag no-print" class:ok={isNew}>
+      <span class={['tag no-print', { ok: isNew }]}>
         {open.changes.t(isNew ? 'change.ticket.new' : 'change.ticket.same')}
       </span>
     {/if}
@@ -54,7 +52,7 @@
     {/if}
     {#if holder}<p class="small">{t('ticket.passed', { name: holder.name })}</p>{/if}
   </div>
-  <div class="code" class:blank={!code}>
+  <div class={['code', { blank: !code }]}>
     {#if code}<img src={asAddress(code)} alt={t('ticket.code', { seat: inWords([label])[0] ?? '' })} />{/if}
     <span>{t('ticket.number')} <strong class="num"><Exact text={ticket.number} /></strong></span>
   </div>

@@ -155,7 +155,7 @@
           <p class="another"><a class="button quiet small" href={home()}>{t('basket.add')}</a></p>
         {:else if contents.isLoaded}
           {#if !lines.length}<p class="say">{t('basket.empty')}</p>{/if}
-          <p><a class="button" class:main={!lines.length} href={home()}>{t('back.programme')}</a></p>
+          <p><a class={['button', { main: !lines.length }]} href={home()}>{t('back.programme')}</a></p>
         {/if}
       </div>
       {#if active.length && organization && more}

@@ -155,7 +155,7 @@
 {:else if order && open.onlyLines}
   <open.onlyLines.LinesOrder {open} {order} {heading} {progress} {refunds} />
 {:else if order && changing && canChange}
-  {@const event = open.events[changing.event]}
+  {const event = $derived(open.events[changing.event])}
   {#await import('$shop/exchanges/ExchangeWizard.svelte') then { default: Exchange }}
     {#if event && options}
       <Exchange
@@ -179,7 +179,7 @@
 {:else if event && first}
   <section class="paper">
     <div class="wrap">
-      <h1 tabindex="-1" bind:this={mainHeading} data-state={order?.state} class:plain={!!ticketId}>
+      <h1 tabindex="-1" bind:this={mainHeading} data-state={order?.state} class={{ plain: !!ticketId }}>
         {ticketId ? event.title : heading}
       </h1>
       {#if order && !ticketId}
@@ -187,7 +187,7 @@
         {:else if order.status === 'booked' && order.state === 'paid' && !headline}
           <p class="say">
             {#if isJustPaid(order)}
-              {@const isLate = order.email_delayed && hasMailServer()}
+              {const isLate = $derived(order.email_delayed && hasMailServer())}
               {t(isLate ? 'order.paid.late' : 'order.paid.more', { email: order.buyer.email ?? '' })}
             {/if}
             {t(forgetsSites() ? 'order.save' : 'order.offline')}

@@ -168,11 +168,11 @@
     <p><a class="button" href="/">{t('back.programme')}</a></p>
   </div>
 {:else if event && selection}
-  {@const { starts_at: start, queue } = selection.showtime}
-  {@const zone = selection.showtime.zone ?? 'UTC'}
-  {@const back = season?.link ?? eventLink(selection.showtime)}
-  {@const local = yourTime(start, zone)}
-  {@const turnEnd = queue ? untrack(now) + (queued(id).until ?? 0) - Date.now() : 0}
+  {const { starts_at: start, queue } = $derived(selection.showtime)}
+  {const zone = $derived(selection.showtime.zone ?? 'UTC')}
+  {const back = $derived(season?.link ?? eventLink(selection.showtime))}
+  {const local = $derived(yourTime(start, zone))}
+  {const turnEnd = $derived(queue ? untrack(now) + (queued(id).until ?? 0) - Date.now() : 0)}
   <SeatPicker {selection} {event} bind:paused bind:map bind:list>
     {#snippet heading()}
       <a class="round" href={back} aria-label={t('back.event')}>{@render icon('M19 12H5m6-7-7 7 7 7')}</a>

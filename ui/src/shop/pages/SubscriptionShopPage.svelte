@@ -42,8 +42,8 @@
     <SubscriptionOfferPage offer={found} />
   {/if}
 {:catch error}
-  {@const problem = problemOf(error)}
-  <div class:wrap={id}>
+  {const problem = $derived(problemOf(error))}
+  <div class={{ wrap: id }}>
     <h1 class="rule">{t(problem.status === 404 ? 'notfound.title' : 'problem.title')}</h1>
     <ProblemBox {problem} retry={() => (attempts += 1)} />
     <p><a href={home()}>{t('back.programme')}</a></p>

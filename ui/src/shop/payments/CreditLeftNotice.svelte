@@ -21,7 +21,7 @@
 
 {#await listed ?? lookUp() then left}
   {#if left}
-    <div class:note={children} data-credit-left>
+    <div class={{ note: children }} data-credit-left>
       {@render children?.()}
       <strong>
         {#if left.amount}<Filled text={t('credited.left')} sum={money(left)} />{:else}{t('credited.spent')}{/if}

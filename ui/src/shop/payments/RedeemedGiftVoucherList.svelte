@@ -34,7 +34,7 @@
   <div>
     <ul class="plain">
       {#each options.gifts as { code, amount, left } (code)}
-        {@const isCredit = quote.creditCodes.includes(code)}
+        {const isCredit = $derived(quote.creditCodes.includes(code))}
         <li data-gift>
           <div class="line">
             <span>

@@ -73,7 +73,7 @@
     <h2>{t('showtimes')}</h2>
     <ul class="plain">
       {#each figures.showtimes as row, i (i)}
-        {@const { sold, n } = occupancy([row])}
+        {const { sold, n } = $derived(occupancy([row]))}
         <li>
           <div class="line">
             <strong><Exact text={when(row.starts_at, row.zone ?? 'UTC')} /></strong>

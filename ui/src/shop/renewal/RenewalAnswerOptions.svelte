@@ -35,7 +35,7 @@
 {/snippet}
 
 {#snippet confirmation(kind: Kind)}
-  {@const of = kind === 'pause' ? kind : ending}
+  {const of = $derived(kind === 'pause' ? kind : ending)}
   <p class="small">{t(`renew.${of}.more`, { n: seats.length })}</p>
   <button
     class="button main wide"

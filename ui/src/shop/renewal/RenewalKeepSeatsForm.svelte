@@ -55,7 +55,7 @@
   <p class="note warn small">
     <strong>{t('season.held.other', { n: substitutes.length })}</strong>
     {#each substitutes as date (date.showtime)}
-      {@const when = whenOf({ ...date, postponed: isPostponed(right, date.showtime) })}
+      {const when = $derived(whenOf({ ...date, postponed: isPostponed(right, date.showtime) }))}
       <br /><Exact text="{when}: {labelsLine(date.labels)}" />
     {/each}
   </p>

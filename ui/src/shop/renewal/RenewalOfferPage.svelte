@@ -82,7 +82,7 @@
             {#if notes}<p class="small">{notes}</p>{/if}
           </div>
           {#if right.former?.length && hasSeats(right)}
-            <p class="note small" class:warn={situation !== 'moved'} data-former>
+            <p class={['note small', { warn: situation !== 'moved' }]} data-former>
               <Filled text={t('renew.former', { n })} seats={labelsLine(right.former)} />
             </p>
           {/if}
@@ -118,7 +118,7 @@
         </div>
         <SubscriptionDateList {dates}>
           {#snippet about({ showtime })}
-            {@const labels = substitutes.find((one) => one.showtime === showtime)?.labels}
+            {const labels = $derived(substitutes.find((one) => one.showtime === showtime)?.labels)}
             {#if labels}
               <p class="note warn sits" data-substitutes>
                 <Filled text={t('renew.sits')} seats={labelsLine(labels)} />

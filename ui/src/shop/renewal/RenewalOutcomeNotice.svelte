@@ -20,12 +20,12 @@
   const isOver = $derived(['paused', 'ended', 'lapsed', 'cancelled'].includes(stage));
 </script>
 
-<p class="note small" class:good={stage === 'kept' || stage === 'moving'} class:warn={stage === 'ordered'}>
+<p class={['note small', { good: stage === 'kept' || stage === 'moving', warn: stage === 'ordered' }]}>
   {t(`renew.note.${situation}`, { n: seats.length })}
 </p>
 {#if stage === 'moving'}<SeatWishList {house} {right} wishes={right.wishes ?? []} />{/if}
 {#if order}
-  <a class="button wide" class:main={!isOver} href={orderLink(order.id, order.token ?? '')}>
+  <a class={['button wide', { main: !isOver }]} href={orderLink(order.id, order.token ?? '')}>
     {t(stage === 'kept' ? 'renew.order.kept' : stage === 'ordered' ? 'renew.order.pay' : 'renew.order', {
       n: seats.length,
     })}

@@ -93,7 +93,7 @@
         </select>
       {/if}
       {#each choices as wish (keyOf(wish))}
-        {@const { name, price } = describeWish(house, right, wish)}
+        {const { name, price } = $derived(describeWish(house, right, wish))}
         {@render choice(name, price, () => add(wish))}
       {/each}
       {@render choice(t('renew.pick', { n: right.seats.length }), t('renew.pick.short'), () => (isPicking = true))}

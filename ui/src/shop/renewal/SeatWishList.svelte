@@ -13,7 +13,7 @@
 
 <ol class="plain" aria-label={t('renew.wishes')}>
   {#each wishes as wish, nth (wish)}
-    {@const { name, price } = describeWish(house, right, wish)}
+    {const { name, price } = $derived(describeWish(house, right, wish))}
     <li>
       <span class="nth" aria-hidden="true">{nth + 1}</span>
       <span class="name small"><b><Exact text={name} /></b><small class="dim"><Exact text={price} /></small></span>

@@ -33,7 +33,7 @@
   }
 </script>
 
-<dialog class="sheet" aria-labelledby="pick-title" use:modal oncancel={onclose}>
+<dialog class="sheet" aria-labelledby="pick-title" {@attach (dialog) => modal(dialog).destroy} oncancel={onclose}>
   <div class="row">
     <h2 id="pick-title">{t('renew.pick', { n })}</h2>
     <button class="button quiet small" type="button" onclick={() => (asList = !asList)}>
@@ -75,7 +75,7 @@
   <p class="small picked" role="status">
     {#if !Array.isArray(picked)}{t(`renew.pick.${picked}`, { n })}
     {:else if seats.length}
-      {@const { name, price } = describeWish(house, right, wish)}
+      {const { name, price } = $derived(describeWish(house, right, wish))}
       <b><Exact text={name} /></b><br /><Exact text={price} />
       {#if isRestricted}· {t('seat.restricted')}{/if}
     {:else}{t('renew.pick.none')}{/if}

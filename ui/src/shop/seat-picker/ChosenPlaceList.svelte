@@ -25,15 +25,15 @@
 
 <ul class="plain small" aria-label={t('cart')} data-chosen>
   {#each selection.lines as line (line.key)}
-    {@const name = line.area === undefined ? inWords([line.label]).join() : `${line.quantity} × ${line.label}`}
-    {@const notes = [
+    {const name = $derived(line.area === undefined ? inWords([line.label]).join() : `${line.quantity} × ${line.label}`)}
+    {const notes = $derived([
       line.attributes & WHEELCHAIR && t('seat.wheelchair'),
       line.attributes & COMPANION && t('seat.companion'),
       line.attributes & RESTRICTED && t('seat.restricted'),
-    ]}
-    {@const own = selection.charged.filter(({ key }) => key === line.key)}
-    {@const usual = cost({ ...line, type: line.type.usual ?? line.type })}
-    {@const price = sum(own.map(cost), usual.currency)}
+    ])}
+    {const own = $derived(selection.charged.filter(({ key }) => key === line.key))}
+    {const usual = $derived(cost({ ...line, type: line.type.usual ?? line.type }))}
+    {const price = $derived(sum(own.map(cost), usual.currency))}
     <li>
       <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="m6 12.500 4 4L18 8" /></svg>
       <div>

@@ -23,7 +23,9 @@
 <div class="note warn" role="status" tabindex="-1" bind:this={note} data-next-time>
   <h2>{room ? t('pick.slot.room', { n: room }) : t('state.soldout')}</h2>
   {#await finding then next}
-    {@const time = next ? timesBeside(showtime.starts_at, [{ startsAt: next.starts_at, zone: zone(next) }]) : ''}
+    {const time = $derived(
+      next ? timesBeside(showtime.starts_at, [{ startsAt: next.starts_at, zone: zone(next) }]) : '',
+    )}
     {#if next}<p><Filled text={t('pick.slot.next', { n: size })} {time} /></p>{/if}
     <div class="row">
       {#if next}

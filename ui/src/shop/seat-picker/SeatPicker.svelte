@@ -155,11 +155,15 @@
 {/snippet}
 
 <div
-  class="pick"
-  class:listed={asList}
-  class:asking={!selection.atPlan || !house.count}
-  class:posterless={!event.images?.[0]}
-  class:seatless={!house.count}
+  class={[
+    'pick',
+    {
+      listed: asList,
+      asking: !selection.atPlan || !house.count,
+      posterless: !event.images?.[0],
+      seatless: !house.count,
+    },
+  ]}
   data-status={status}
 >
   <header class="paper">

@@ -104,7 +104,7 @@
 {/if}
 {#if season}<season.Substitutes {selection} sale={season} />{/if}
 {#if lost.length && !(season && refusal?.showtime)}
-  <div class="note warn" role="alert" use:reveal>
+  <div class="note warn" role="alert" {@attach reveal}>
     <h2>{t('lost.title', { n: lost.length })}</h2>
     <p><Exact text={inWords(lost.map(({ label }) => label)).join('; ')} /></p>
     {#if !soldOut}
@@ -115,7 +115,7 @@
   </div>
 {/if}
 {#if refusal && !(refusal.code === 'not-enough-places' && tooLittleRoom !== undefined)}
-  <div use:reveal>
+  <div {@attach reveal}>
     {#if refusal.code === 'orphan-seat'}
       <div class="note warn" role="alert">
         <h2>{t('problem.orphan-seat')}</h2>
@@ -137,7 +137,7 @@
     {:else if refusal.code === 'too-many-places' && hold && isOffer(hold.id) && selection.size > ticketCount(hold)}
       <div class="note warn" role="alert"><h2>{t('pick.offer.limit')}</h2></div>
     {:else if refusal.code === 'too-many-places'}
-      {@const n = refusal.max ?? most}
+      {const n = $derived(refusal.max ?? most)}
       <div class="note warn" role="alert">
         <h2>{n < most && selection.types.length > 1 ? t('pick.type.limit', { n }) : t('max.reached', { n })}</h2>
       </div>

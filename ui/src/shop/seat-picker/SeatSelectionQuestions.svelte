@@ -109,10 +109,10 @@
     oncancel={close}
   />
 {:else if asking === 'replace'}
-  {@const old = timesBeside(showtime.starts_at, others)}
-  {@const time = timesBeside(others[0]?.startsAt ?? showtime.starts_at, [
-    { startsAt: showtime.starts_at, zone: zone(showtime) },
-  ])}
+  {const old = $derived(timesBeside(showtime.starts_at, others))}
+  {const time = $derived(
+    timesBeside(others[0]?.startsAt ?? showtime.starts_at, [{ startsAt: showtime.starts_at, zone: zone(showtime) }]),
+  )}
   <Ask
     title={t('pick.replace.ask', { old })}
     more={t('pick.replace.more', { old })}

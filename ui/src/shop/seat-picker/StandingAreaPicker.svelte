@@ -13,8 +13,8 @@
 
 <div class="chips" role="group" aria-label={t('pick.areas')}>
   {#each selection.areas as area (area.id)}
-    {@const type = (void selection.offers, suggested(selection.house.tiers[area.tier]))}
-    {@const isSoldOut = !selection.live.availableIn(area) && selection.house.known}
+    {const type = $derived((void selection.offers, suggested(selection.house.tiers[area.tier])))}
+    {const isSoldOut = $derived(!selection.live.availableIn(area) && selection.house.known)}
     <button
       class="chip area"
       type="button"

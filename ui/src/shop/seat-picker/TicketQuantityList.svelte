@@ -43,9 +43,10 @@
 
 <ul class="plain">
   {#each types as { name, description, from, to, usual, left, companion } (name)}
-    {@const price = priceRange(from, to)}
-    {@const label =
-      inLanguage(name) || (selection.season?.offer.pass ? selection.season.offer.name : t('pick.tickets'))}
+    {const price = $derived(priceRange(from, to))}
+    {const label = $derived(
+      inLanguage(name) || (selection.season?.offer.pass ? selection.season.offer.name : t('pick.tickets')),
+    )}
     <li>
       <div>
         <b>{label}</b>

@@ -12,7 +12,7 @@
   const isOpen = $derived(renewal.state === 'open');
 </script>
 
-<div class="note row no-print" class:warn={isOpen} data-renewal>
+<div class={['note row no-print', { warn: isOpen }]} data-renewal>
   <p class="small">
     <strong>{t(isOpen ? 'season.renew' : 'season.renew.next', { name: renewal.package_name })}</strong>
     <!-- Somebody who has not been told keeps their seats past the deadline. -->
@@ -21,7 +21,7 @@
     {/if}
     {#if !renewal.code}<br />{t('season.renew.proof')}{/if}
   </p>
-  <a class="button small" class:main={isOpen} href={renewalLink(renewal.code)}>{t('season.renew.go')}</a>
+  <a class={['button small', { main: isOpen }]} href={renewalLink(renewal.code)}>{t('season.renew.go')}</a>
 </div>
 
 <style>

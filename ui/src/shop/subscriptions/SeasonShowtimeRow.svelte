@@ -121,7 +121,7 @@
 {/snippet}
 
 <li
-  class:away={isAway}
+  class={{ away: isAway }}
   data-night={first.showtime}
   data-show={open.singles.some((one) => one.showtime === first.showtime) ? undefined : first.showtime}
 >
@@ -134,17 +134,17 @@
           />{first.venue_name}{/if}
       </p>
       {#each groups as group, n (n)}
-        {@const evening = group.find(tagOf) ?? group[0] ?? first}
-        {@const notes = seatNotes({ attributes: group.flatMap(({ attributes }) => attributes ?? []) })}
-        {@const [tag, note] = [tagOf(evening), noteOf(evening, group)]}
-        {@const moved = movedOf(ticketsOf(group).filter(({ resale }) => resale === 'offered'))}
+        {const evening = $derived(group.find(tagOf) ?? group[0] ?? first)}
+        {const notes = $derived(seatNotes({ attributes: group.flatMap(({ attributes }) => attributes ?? []) }))}
+        {const [tag, note] = $derived([tagOf(evening), noteOf(evening, group)])}
+        {const moved = $derived(movedOf(ticketsOf(group).filter(({ resale }) => resale === 'offered')))}
         <p data-status={evening.status}>
-          {#if tag}<span class="tag" class:warn={['upcoming', 'cancelled', 'postponed'].includes(evening.status)}>
+          {#if tag}<span class={['tag', { warn: ['upcoming', 'cancelled', 'postponed'].includes(evening.status) }]}>
               {tag}
             </span><br />{/if}
           <Exact text={placesLine(group)} />{#if notes}{` (${notes})`}{/if}
           {#if moved.length}
-            {@const sold = labelsLine(moved.map((one) => one.sold))}
+            {const sold = $derived(labelsLine(moved.map((one) => one.sold)))}
             <br /><Filled text={t('season.note.moved')} {sold} seats={placesLine(moved)} />
           {/if}
           {#if note}<br /><span class="dim">{note}</span>{/if}
@@ -158,10 +158,10 @@
     </div>
   </div>
   {#if !open.keptAt}
-    {@const passed = ticketsOf(evenings.filter(({ status }) => status === 'passed_on')).filter(
-      (one) => !one.inside_since,
+    {const passed = $derived(
+      ticketsOf(evenings.filter(({ status }) => status === 'passed_on')).filter((one) => !one.inside_since),
     )}
-    {@const offered = ticketsOf(evenings).filter(({ resale }) => resale === 'offered')}
+    {const offered = $derived(ticketsOf(evenings).filter(({ resale }) => resale === 'offered'))}
     <div class="actions no-print">
       {#if allows('exchange')}
         <a
@@ -189,7 +189,7 @@
         />
       {/each}
       {#if offered.length}
-        {@const label = t(passed.length ? 'season.withdraw.sale' : 'season.withdraw')}
+        {const label = $derived(t(passed.length ? 'season.withdraw.sale' : 'season.withdraw'))}
         <button
           class="button small"
           type="button"

@@ -103,7 +103,7 @@
         {/each}
       </div>
     {/if}
-    <div class="code" class:blank={!code} data-card={ticket.id}>
+    <div class={['code', { blank: !code }]} data-card={ticket.id}>
       {#if code}<img src={asAddress(code)} alt={textFor(ticket, 'season.card.code', { seat: nameOf(ticket) })} />
       {:else if !ticket.card.code}{textFor(ticket, 'season.card.none')}{/if}
     </div>

@@ -69,9 +69,11 @@
       <summary>{t('season.past', { n: past.length })}</summary>
       <ol class="plain stack">
         {#each past as { first, evenings } (first.showtime)}
-          {@const fates = new Set(
-            evenings.flatMap(({ status }) =>
-              status === 'upcoming' || status === 'past' ? [] : t(`season.was.${status}`),
+          {const fates = $derived(
+            new Set(
+              evenings.flatMap(({ status }) =>
+                status === 'upcoming' || status === 'past' ? [] : t(`season.was.${status}`),
+              ),
             ),
           )}
           <li>

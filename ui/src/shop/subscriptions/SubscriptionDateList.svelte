@@ -13,8 +13,8 @@
 
 <ol class="plain">
   {#each dates as date (date.showtime)}
-    {@const image = date.images?.[0]}
-    <li class:out={date.status !== 'included'}>
+    {const image = $derived(date.images?.[0])}
+    <li class={{ out: date.status !== 'included' }}>
       {#if image?.files?.length}<Poster image={{ ...image, alt: '' }} sizes="(min-width: 44rem) 22vw, 5rem" />{/if}
       <div class="small">
         <b><Exact text={whenOf(date)} /></b>

@@ -12,8 +12,8 @@
 
 <ul class="plain">
   {#each offers as offer (offer.id)}
-    {@const posters = postersOf(offer)}
-    {@const [light, dark, ink] = paperColours(posters[0])}
+    {const posters = $derived(postersOf(offer))}
+    {const [light, dark, ink] = $derived(paperColours(posters[0]))}
     <li style:--light={light || 'var(--soft)'} style:--dark={dark || 'var(--soft)'} style:--on-light={ink || '#21141a'}>
       <SeasonPosterWall posters={posters.slice(0, 4)} />
       <div>

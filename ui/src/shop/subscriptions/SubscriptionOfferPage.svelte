@@ -35,7 +35,7 @@
 {#snippet choose()}<a class="button main" href={seatsLink(offer.id)}>{t('season.choose')}</a>{/snippet}
 
 <section class="paper lit">
-  <div class="wrap series" class:pictured={posters.length}>
+  <div class={['wrap series', { pictured: posters.length }]}>
     {#if posters.length}<div class="wall">
         <SeasonPosterWall posters={isWide.current || posters.length >= 8 ? posters : posters.slice(0, 4)} eager />
       </div>{/if}
@@ -78,7 +78,7 @@
           <li class="panel">
             <h3>{inLanguage(band.name)}</h3>
             {#each band.prices as price, n (n)}
-              {@const saving = savingOf(price)}
+              {const saving = $derived(savingOf(price))}
               <p class="fare">
                 <span>
                   {typeOf(price) || t('season.ticket')}

@@ -12,7 +12,7 @@
 </script>
 
 {#await loading then all}
-  {@const offers = all.filter(({ name, pass }) => !pass && isFound(search, `${name} ${t('season.search')}`))}
+  {const offers = $derived(all.filter(({ name, pass }) => !pass && isFound(search, `${name} ${t('season.search')}`)))}
   {#if offers.length}
     <section class="stack" data-subscriptions>
       <h2 class="rule">{t('nav.subscriptions')}</h2>

@@ -40,13 +40,13 @@
   }
 </script>
 
-<h3 class:vh={!hasTypes && tickets.length < 2} tabindex="-1" bind:this={heading}>
+<h3 class={{ vh: !hasTypes && tickets.length < 2 }} tabindex="-1" bind:this={heading}>
   {t(hasTypes ? 'offer.who' : 'tickets')}
 </h3>
 {#if hasTypes || tickets.length > 1}
   <ul class="plain">
     {#each tickets as ticket, at (at)}
-      {@const name = nameOf(ticket)}
+      {const name = $derived(nameOf(ticket))}
       <li>
         <strong><Exact text={name} /></strong>
         {#if tickets.length > 1}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import Exact from '$lib/components/Exact.svelte';
+  import { withChecked } from '$admin/kit/checked';
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { type Performance, upcoming, whenOf } from './showtime-scope';
@@ -14,6 +15,7 @@
   let scope: 'this' | 'all' | 'some' = $state('this');
   let ticked = $state([untrack(() => current.id)]);
   const offered = $derived(run.some(({ id }) => id === current.id) ? run : [current, ...run]);
+  const offeredIds = $derived(offered.map(({ id }) => id));
   const choices = $derived({ this: [current], all: run, some: offered.filter(({ id }) => ticked.includes(id)) });
 </script>
 
@@ -32,7 +34,13 @@
       <div>
         {#each offered as one (one.id)}
           <label class="check">
-            <input type="checkbox" value={one.id} bind:group={ticked} /><Exact text={whenOf(one)} />
+            <input
+              type="checkbox"
+              value={one.id}
+              bind:checked={
+                () => ticked.includes(one.id), (on) => (ticked = withChecked(offeredIds, ticked, one.id, on))
+              }
+            /><Exact text={whenOf(one)} />
           </label>
         {/each}
       </div>

@@ -26,8 +26,8 @@
   <legend><h2>{t('branding.links')}</h2></legend>
   <p class="small dim">{t('branding.links.hint')}</p>
   {#each links as link, n (link)}
-    {@const wrong = wrongIn(link.url)}
-    {@const isMarked = !!wrong && typing !== link}
+    {const wrong = $derived(wrongIn(link.url))}
+    {const isMarked = $derived(!!wrong && typing !== link)}
     <div class="link" role="group" aria-label={t('branding.link', { nth: n + 1 })}>
       <label class="field">
         <span>{t('branding.link.label')}</span>

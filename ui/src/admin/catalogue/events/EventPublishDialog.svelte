@@ -79,7 +79,7 @@
 </script>
 
 {#if unfinished}
-  {@const changed = unfinished}
+  {const changed = $derived(unfinished)}
   <Confirm
     title={t('event.publish.failed')}
     does={t('event.publish.do')}

@@ -25,7 +25,7 @@
   <header>
     <h2>{t('setup.extras')}</h2>
     {#if extras.length}<a class="button quiet push" href="/admin/extras">{t('setup.extras.all')}</a>{/if}
-    <a class="button" class:push={!extras.length} href="/admin/extras/new?event={event}">{t('setup.extra.new')}</a>
+    <a class={['button', { push: !extras.length }]} href="/admin/extras/new?event={event}">{t('setup.extra.new')}</a>
   </header>
   <div class="in">
     <p class="small dim" role="status">

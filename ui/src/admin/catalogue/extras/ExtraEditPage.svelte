@@ -81,7 +81,7 @@
 {:else if work.problem}<Refusal problem={work.problem} />{/if}
 <Loaded of={saved} />
 {#if draft}
-  {@const { currency, variants } = draft}
+  {const { currency, variants } = $derived(draft)}
   <form class="cols" id="extra" novalidate bind:this={form} onsubmit={save}>
     <div class="stack">
       <div class="slip stack">

@@ -42,7 +42,7 @@
       <div class="cols">
         <ul class="card plain todo">
           {#each funds as fund (fund.id)}
-            {@const total = totals.value?.items.find((one) => one.fund === fund.id)}
+            {const total = $derived(totals.value?.items.find((one) => one.fund === fund.id))}
             <li data-fund={fund.name}>
               <div class="what">
                 <strong>{fund.name}</strong>

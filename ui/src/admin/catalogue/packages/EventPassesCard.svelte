@@ -47,7 +47,7 @@
     {#if work.problem}<div class="in"><Refusal problem={work.problem} /></div>{/if}
     <ul class="plain todo">
       {#each passes.value ?? [] as pass (pass.id)}
-        {@const isWaiting = pass.state === 'draft' && !canSell(pass.showtimes)}
+        {const isWaiting = $derived(pass.state === 'draft' && !canSell(pass.showtimes))}
         <li data-pass={pass.name}>
           <div class="what">
             <a id="pass-{pass.id}" href="/admin/subscription/{pass.id}"><strong>{pass.name}</strong></a>
@@ -84,7 +84,7 @@
   </section>
 {/if}
 {#if editing}
-  {@const { saved } = editing}
+  {const { saved } = $derived(editing)}
   <PassEditDialog
     {saved}
     offered={dates.filter((one) => saved?.showtimes.includes(one.id) || (isOpen(one) && !saved?.season_tickets))}

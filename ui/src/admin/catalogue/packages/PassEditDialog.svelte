@@ -4,6 +4,7 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
+  import { withChecked } from '$admin/kit/checked';
   import { currencyOf } from '$admin/catalogue/prices/sheet';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import Field from '$admin/kit/Field.svelte';
@@ -23,6 +24,7 @@
   };
   let { saved, offered, canSell, onsaved, onno }: Props = $props();
   const sorted = $derived(offered.toSorted((a, b) => a.starts_at.localeCompare(b.starts_at)));
+  const dateIds = $derived(sorted.map(({ id }) => id));
   const zone = $derived(sorted[0]?.zone ?? 'UTC');
   let form = $state(untrack(() => (saved ? formOf(saved, zone) : usualForm())));
   let showsGaps = $state(false);
@@ -77,7 +79,14 @@
       <legend>{t('setup.pass.valid')}</legend>
       {#each sorted as date (date.id)}
         <label class="check">
-          <input type="checkbox" value={date.id} bind:group={form.showtimes} /><Exact text={startOf(date)} />
+          <input
+            type="checkbox"
+            value={date.id}
+            bind:checked={
+              () => form.showtimes.includes(date.id),
+              (on) => (form.showtimes = withChecked(dateIds, form.showtimes, date.id, on))
+            }
+          /><Exact text={startOf(date)} />
         </label>
       {/each}
       <p class="small dim">{t('setup.pass.fixed')}</p>

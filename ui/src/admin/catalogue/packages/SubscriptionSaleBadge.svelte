@@ -9,6 +9,6 @@
 
 {#if state !== 'on_sale'}<span class="tag">{t(`state.${state}`)}</span>
 {:else if sale === 'open'}<span class="tag ok">{t('state.on_sale')}</span>
-{:else}<span class="tag" class:warn={sale === 'not_yet'} class:bad={sale === 'unavailable'}>
+{:else}<span class={['tag', { warn: sale === 'not_yet', bad: sale === 'unavailable' }]}>
     {t(`subs.sale.${sale}`)}
   </span>{/if}

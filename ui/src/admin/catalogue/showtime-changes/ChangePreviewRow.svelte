@@ -51,7 +51,7 @@
 </script>
 
 <tbody data-row={row.id} data-status={status}>
-  <tr class:flagged={isFlagged} class:dim={!row.included}>
+  <tr class={{ flagged: isFlagged, dim: !row.included }}>
     <th scope="row">
       <label class="check">
         <input
@@ -99,7 +99,7 @@
               : warningsInWords()}
           </p>
           {#if canInclude(row)}
-            {@const isTicked = review.isTicked(row)}
+            {const isTicked = $derived(review.isTicked(row))}
             <span class="acts">
               <button type="button" onclick={() => review.decide([row], !isTicked)}>
                 {t(isTicked ? 'change.exclude' : 'change.include')}

@@ -23,7 +23,7 @@
     <dd data-tickets>{sold.toLocaleString(locale())}</dd>
   </div>
   {#if customers}
-    {@const people = customers.by_email + customers.without_email}
+    {const people = $derived(customers.by_email + customers.without_email)}
     {#if people}
       <div>
         <dt>{t('change.customers')}</dt>
@@ -32,8 +32,8 @@
       </div>
     {/if}
     {#each customers.refunds as { total, online, unpaid } (total.currency)}
-      {@const paid = { ...total, amount: total.amount - unpaid.amount }}
-      {@const shares = { online, desk: { ...total, amount: paid.amount - online.amount }, unpaid }}
+      {const paid = $derived({ ...total, amount: total.amount - unpaid.amount })}
+      {const shares = $derived({ online, desk: { ...total, amount: paid.amount - online.amount }, unpaid })}
       <div>
         <dt>{t(hasChoice ? 'change.refund.most' : 'change.refund')}</dt>
         <dd><Exact text={money(paid)} /></dd>

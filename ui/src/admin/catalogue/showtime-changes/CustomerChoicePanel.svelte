@@ -26,7 +26,7 @@
 </script>
 
 {#if showtime.choice}
-  {@const { until, default: outcome } = showtime.choice}
+  {const { until, default: outcome } = $derived(showtime.choice)}
   <p data-choice={outcome}>
     <Filled text={t(`change.choice.open.${outcome}`)} when={dateTime(until, showtime.zone ?? 'UTC')} />
   </p>

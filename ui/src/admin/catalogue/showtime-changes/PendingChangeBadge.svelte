@@ -10,7 +10,7 @@
 </script>
 
 {#if waiting}
-  {@const kind = kindOf(waiting)}
+  {const kind = $derived(kindOf(waiting))}
   <span class="tag {kind === 'cancelled' ? 'bad' : 'warn'}">
     <Filled text={t(`undo.at.${kind}`)} time={time(waiting.due_at, waiting.zone)} />
   </span>

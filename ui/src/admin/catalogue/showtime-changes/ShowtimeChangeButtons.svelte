@@ -27,7 +27,11 @@
 </script>
 
 {#each kinds as kind (kind)}
-  <button class="button" class:stop={kind === 'cancelled'} type="button" onclick={() => onask(newForm(kind, selected))}>
+  <button
+    class={['button', { stop: kind === 'cancelled' }]}
+    type="button"
+    onclick={() => onask(newForm(kind, selected))}
+  >
     {t(`change.do.${kind}`)}
   </button>
   {#if kind === 'time'}

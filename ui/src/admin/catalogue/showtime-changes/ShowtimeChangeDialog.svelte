@@ -27,6 +27,7 @@
   };
   let { form = $bindable(), selected, ondone, onclose }: Props = $props();
   const RANGES = { order: [1, 100, 1], buyer: [1, 10_000, 1], basket: [0.5, 120, 0.5] } as const;
+  // svelte-ignore state_referenced_locally
   const { kind } = form;
   // The list behind the preview reloads now and then, which must not change what staff are reviewing.
   // svelte-ignore state_referenced_locally
@@ -154,7 +155,7 @@
                   </option>{/each}
               </select>
             {:else}
-              {@const [min, max, step] = RANGES[form.limit]}
+              {const [min, max, step] = $derived(RANGES[form.limit])}
               <input
                 type="number"
                 {min}

@@ -62,7 +62,7 @@
 </script>
 
 {#if pending.changes.length || undone || work.problem}
-  <section class="no-print" class:on-top={isOnTop} aria-label={t('undo.title')}>
+  <section class={['no-print', { 'on-top': isOnTop }]} aria-label={t('undo.title')}>
     {#if work.problem}
       <div class="result">
         <Refusal problem={work.problem} />
@@ -76,8 +76,8 @@
       </div>
     {/if}
     {#each pending.changes as change (change.id)}
-      {@const left = timeLeft(change)}
-      {@const kind = change.showtimes[0] ? kindOf(change.showtimes[0]) : 'moved'}
+      {const left = $derived(timeLeft(change))}
+      {const kind = $derived(change.showtimes[0] ? kindOf(change.showtimes[0]) : 'moved')}
       <div class="undo" data-pending={kind} style:--left="{(left / WAIT_MS) * 100}%">
         <strong role="timer">
           {#if left}<Filled text={t(`undo.in.${kind}`)} time={minutes(left)} />{:else}{t(

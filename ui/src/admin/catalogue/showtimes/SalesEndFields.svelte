@@ -1,12 +1,13 @@
 <!-- When sales end. `minutes` counts back from the start, so it is negative for an end after the start. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { t } from 'texts:admin-dates';
 
   let { minutes = $bindable() }: { minutes: string } = $props();
   /** 31 days. */
   const AFTER_MAX = 44_640;
   const BEFORE_MAX = 100_000;
-  let isAfter = $state(minutes.startsWith('-'));
+  let isAfter = $state(untrack(() => minutes.startsWith('-')));
   const amount = $derived(minutes.replace('-', ''));
 
   function set(entered: string, after: boolean): void {

@@ -57,7 +57,7 @@
           {#each weeksOf(month, begins) as week, row (row)}
             <tr>
               {#each week as nth, column (column)}
-                {@const day = `${month}-${String(nth).padStart(2, '0')}`}
+                {const day = $derived(`${month}-${String(nth).padStart(2, '0')}`)}
                 <td>
                   {#if nth}
                     <button

@@ -19,7 +19,7 @@
     <span>{t(rule.days.length ? 'dates.days' : 'dates.days.all')}</span>
     <span class="either">
       {#each WEEKDAYS as day, nth (day)}
-        {@const isOn = rule.days.includes(day)}
+        {const isOn = $derived(rule.days.includes(day))}
         <button
           type="button"
           aria-pressed={isOn}

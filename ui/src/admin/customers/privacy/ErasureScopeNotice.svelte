@@ -31,7 +31,7 @@
 {#if found.emails.length > 1}<p><strong>{t('privacy.addresses', { emails: list(found.emails) })}</strong></p>{/if}
 <p>{t('privacy.reservations')}</p>
 {#await profileOf(found) then profile}
-  {@const reservations = profile?.next_visits.filter(({ reservation }) => reservation) ?? []}
+  {const reservations = $derived(profile?.next_visits.filter(({ reservation }) => reservation) ?? [])}
   {#if reservations.length}
     <ul>
       {#each reservations as visit (visit)}

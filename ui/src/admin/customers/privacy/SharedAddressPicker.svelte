@@ -16,8 +16,8 @@
 <p role="alert">{t('privacy.shared', { email })}</p>
 {#if people.problem}<Refusal problem={people.problem} retry={people.reload} />{/if}
 {#each people.value ?? [] as customer (customer.id)}
-  {@const name = customerName(customer)}
-  {@const found = erased[customer.id]}
+  {const name = $derived(customerName(customer))}
+  {const found = $derived(erased[customer.id])}
   <div class="slip row" data-person>
     {#if found}
       <div role="status">{t('privacy.done', { email: name })}<KeptRecordsNotice {found} /></div>

@@ -40,7 +40,7 @@
   {#if earlier}
     <div class="row">
       {name}
-      <span class="tag" class:ok={earlier.state === 'granted'}>{t(`cus.state.${earlier.state}`)}</span>
+      <span class={['tag', { ok: earlier.state === 'granted' }]}>{t(`cus.state.${earlier.state}`)}</span>
       <span class="small dim">{dateOnly(earlier.at)}</span>
       {#if !isChanging && !answer}
         <button class="button quiet push" type="button" aria-label="{t('cus.change')}: {name}" onclick={change}>

@@ -28,12 +28,12 @@
 <section class="slip">
   <h2>{t('cus.consent')}</h2>
   {#each CHANNELS as channel (channel)}
-    {@const consent = customer.consents.find((one) => one.channel === channel)}
-    {@const name = t(`cus.channel.${channel}`)}
+    {const consent = $derived(customer.consents.find((one) => one.channel === channel))}
+    {const name = $derived(t(`cus.channel.${channel}`))}
     <div data-consent={channel}>
       <div class="row">
         {name}
-        <span class="tag push" class:ok={consent?.state === 'granted'}>
+        <span class={['tag push', { ok: consent?.state === 'granted' }]}>
           {t(`cus.state.${consent?.state ?? 'none'}`)}
         </span>
         <button class="button quiet" type="button" aria-label="{t('cus.change')}: {name}" onclick={() => ask(channel)}>

@@ -78,7 +78,7 @@
     </label>
   {/each}
   {#if preview}
-    {@const after = formOf(preview.details)}
+    {const after = $derived(formOf(preview.details))}
     <h3>{t('cus.merge.after')}</h3>
     <dl class="pairs">
       {#each FIELDS.filter((field) => after[field]) as field (field)}<dt>{t(`cus.field.${field}`)}</dt>

@@ -75,9 +75,9 @@
   <p class="note" role="status">{t(erasure ? 'cus.erased' : 'cus.unknown')}</p>
   {#if erasure}<KeptRecordsNotice found={erasure} />{/if}
 {:else if page.value}
-  {@const { customer, etag, schemes, pairs, isLinking } = page.value}
-  {@const { totals, memberships, tags, emails, phone, postal_address, notes } = customer}
-  {@const facts = [numberText(customer), t('cus.visits.n', { n: totals.visits })]}
+  {const { customer, etag, schemes, pairs, isLinking } = $derived(page.value)}
+  {const { totals, memberships, tags, emails, phone, postal_address, notes } = $derived(customer)}
+  {const facts = $derived([numberText(customer), t('cus.visits.n', { n: totals.visits })])}
   <Head title={customerName(customer)} {back}>
     {#snippet sub()}
       <span class="row">
@@ -91,9 +91,9 @@
     <a class="button main" href="/admin/desk?customer={customer.id}">{t('cus.sell')}</a>
   </Head>
   {#if page.problem}<Refusal problem={page.problem} retry={load} />{/if}
-  <div role="status" class:vh={!bookings?.count}>
+  <div role="status" class={{ vh: !bookings?.count }}>
     {#if bookings?.count}
-      <p class="note" class:warn={!bookings.areUpdated}>
+      <p class={['note', { warn: !bookings.areUpdated }]}>
         {t('cus.saved')}
         {t(bookings.areUpdated ? 'cus.bookings.updated' : 'cus.bookings.kept', { n: bookings.count })}
       </p>
@@ -104,7 +104,7 @@
       <AccessNeedsNotice {customer} />
       {#if isLinking}<p class="note">{t('cus.linking')}</p>{/if}
       {#each pairs.slice(0, DUPLICATES_SHOWN) as pair (pair.customer.id + pair.other.id)}
-        {@const twin = pair.other.id === customer.id ? pair.customer : pair.other}
+        {const twin = $derived(pair.other.id === customer.id ? pair.customer : pair.other)}
         <div class="note row">
           <span>
             <strong>{t('cus.duplicate', { name: customerName(twin) })}</strong>

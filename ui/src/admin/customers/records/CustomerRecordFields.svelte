@@ -53,7 +53,7 @@
 </script>
 
 {#await reading then record}
-  {@const channels = channelsOf(caller, record)}
+  {const channels = $derived(channelsOf(caller, record))}
   {#each hintsFor(record) as hint (hint)}<p class="small dim">{hint}</p>{/each}
   {#if channels.length}
     <fieldset bind:this={questions} data-questions>

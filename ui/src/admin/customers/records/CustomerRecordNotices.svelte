@@ -26,10 +26,10 @@
 />
 
 {#each recordUpdates() as update (update)}
-  {@const { customer, caller, hasFailed, keptRefusals, overruled, isEmailTaken, work } = update}
-  {@const name = caller.name || caller.email}
+  {const { customer, caller, hasFailed, keptRefusals, overruled, isEmailTaken, work } = $derived(update)}
+  {const name = $derived(caller.name || caller.email)}
   {#if hasFailed || (!work.busy && update.hasRemarks)}
-    <div class="note warn row" role="alert" data-record-notice use:reveal>
+    <div class="note warn row" role="alert" data-record-notice {@attach reveal}>
       <div class="what">
         {#if hasFailed}
           <p>{t(caller.answers.length ? 'cus.record.failed' : 'cus.record.failed.details', { name })}</p>

@@ -77,7 +77,7 @@
         <input type="checkbox" bind:checked={correctsContacts} />{t('cus.unmerge.contacts')}
       </label>
       {#each misaddressed as { id, booking_reference, title, owner, right_email, right_phone } (id)}
-        {@const contact = [right_email, right_phone].filter(Boolean).join(', ')}
+        {const contact = $derived([right_email, right_phone].filter(Boolean).join(', '))}
         <p class="effect">
           <Exact text={booking_reference ?? title} />:
           {#if !correctsContacts}{t('cus.unmerge.contacts.kept', { name: names[opposite(owner)] })}

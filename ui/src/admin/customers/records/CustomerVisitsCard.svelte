@@ -50,16 +50,16 @@
   <header><h2>{t('cus.next')}</h2></header>
   <ul class="plain todo">
     {#each cancelled as booking (booking)}
-      {@const day = lastDay(booking)}
-      {@const isOpen = isUndecided(booking)}
-      {@const decided = booking.outcomes.filter(({ outcome }) => outcome !== 'undecided')}
+      {const day = $derived(lastDay(booking))}
+      {const isOpen = $derived(isUndecided(booking))}
+      {const decided = $derived(booking.outcomes.filter(({ outcome }) => outcome !== 'undecided'))}
       <li data-cancelled>
         <div class="what">
           <strong>{booking.title}</strong>
           <div class="dim"><Exact text={startOf(booking)} /> · {t('places.n', { n: booking.places })}</div>
           {#if decided.length}<div class="dim">{outcomesInWords(decided)}</div>{/if}
         </div>
-        <span class="tag" class:warn={isOpen}>
+        <span class={['tag', { warn: isOpen }]}>
           {day ? t('cus.cancelled.choose', { day }) : t(isOpen ? 'cus.cancelled.owed' : 'cus.cancelled')}
         </span>
         {#if booking.order}<a href="/admin/order/{booking.order}">
@@ -68,8 +68,8 @@
       </li>
     {/each}
     {#each customer.next_visits.slice(0, shown.visits) as visit (visit)}
-      {@const day = lastDay(
-        customer.called_off.find((one) => one.order === visit.order && one.showtime === visit.showtime),
+      {const day = $derived(
+        lastDay(customer.called_off.find((one) => one.order === visit.order && one.showtime === visit.showtime)),
       )}
       <li>
         <div class="what">

@@ -11,7 +11,7 @@
 
 {#if shown.showtime.state === 'on_sale' || shown.showtime.state === 'closed'}
   <button class="button" type="button" onclick={() => ([isOpen, added] = [true, 0])}>{t('guests.add')}</button>
-  <span role="status" class:vh={!added}>{added ? t('guests.added', { n: added }) : ''}</span>
+  <span role="status" class={{ vh: !added }}>{added ? t('guests.added', { n: added }) : ''}</span>
 {/if}
 {#if isOpen}
   <AddGuestsDialog

@@ -90,7 +90,7 @@
             <td class="n">{outcome === 'unreadable' ? '' : tickets}</td>
             <td>
               {#if outcome === 'added'}<Exact text={seatsIn([...new Set(places)]).join(' · ')} />
-              {:else}<span class="tag" class:warn={outcome !== 'listed'}>{t(`guests.${outcome}`)}</span>{/if}
+              {:else}<span class={['tag', { warn: outcome !== 'listed' }]}>{t(`guests.${outcome}`)}</span>{/if}
             </td>
           </tr>
         {/snippet}

@@ -77,11 +77,11 @@
 </script>
 
 {#snippet cell(name: string, text: string)}
-  <td data-name={name} class:blank={!text}><Exact {text} /></td>
+  <td data-name={name} class={{ blank: !text }}><Exact {text} /></td>
 {/snippet}
 
 {#if subject.value}
-  {@const { event, dates, one } = subject.value}
+  {const { event, dates, one } = $derived(subject.value)}
   <Head title={event.title} window="{t('attendees')}: {event.title}">
     {#snippet sub()}
       {t('attendees')} · {#if one}<Exact text={whenOf(one.showtime)} /> ·
@@ -108,8 +108,8 @@
   {#if saving.problem}<Refusal problem={saving.problem} />{/if}
   {#if list.problem}<Refusal problem={list.problem} retry={load} />{/if}
   {#if summary && list.items}
-    {@const { questions, total, arrived } = summary}
-    {@const hasExtras = list.items.some(({ extras }) => extras.length)}
+    {const { questions, total, arrived } = $derived(summary)}
+    {const hasExtras = $derived(list.items.some(({ extras }) => extras.length))}
     <p class="dim" role="status" data-total>
       {total ? t('door.came', { n: arrived, all: total }) : t(q ? 'attendees.find.none' : 'attendees.none')}
     </p>
@@ -129,8 +129,10 @@
           ]}
         >
           {#snippet row(person)}
-            {@const zone = dates.find((date) => date.id === person.showtime)?.zone ?? houseZone}
-            {@const kind = new Set([person.package_name, ...person.ticket_type_name.split(', '), person.label])}
+            {const zone = $derived(dates.find((date) => date.id === person.showtime)?.zone ?? houseZone)}
+            {const kind = $derived(
+              new Set([person.package_name, ...person.ticket_type_name.split(', '), person.label]),
+            )}
             <tr>
               <th scope="row" class="whole">
                 <a href="/admin/order/{person.order}"><Exact text={person.name || person.booking_reference} /></a>
@@ -143,7 +145,7 @@
               {/if}
               <td><Exact text={[...kind].filter(Boolean).join(', ')} /></td>
               {#if hasExtras}{@render cell(t('attendees.extras'), person.extras.join(', '))}{/if}
-              <td data-name={t('door.who.came')} class:blank={!person.arrived_at}>
+              <td data-name={t('door.who.came')} class={{ blank: !person.arrived_at }}>
                 {#if person.arrived_at}<Exact text={time(person.arrived_at, zone)} />{/if}
               </td>
               {#each questions as question (question.id)}

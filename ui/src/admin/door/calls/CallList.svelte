@@ -64,7 +64,7 @@
 {#snippet whatChanged()}
   <p><strong>{change}</strong></p>
   {#if venue.value}
-    {@const { name, address, city } = venue.value}
+    {const { name, address, city } = $derived(venue.value)}
     <p><Filled text={t('calls.venue')} venue={[name, address, city].filter(Boolean).join(', ')} /></p>
   {/if}
   {#if shown.showtime.reason}<p>{shown.showtime.reason}</p>{/if}
@@ -84,12 +84,12 @@
 
 {#if problem}<Refusal {problem} retry={callList.reload} />{/if}
 {#if list?.items.length}
-  {@const { counts, outcomes } = list}
+  {const { counts, outcomes } = $derived(list)}
   {#if hasOutcomes}
     <h2 class="outcomes">{t('calls.outcomes')}</h2>
     <dl class="figures">
       {#each OUTCOMES as outcome (outcome)}
-        {@const count = outcomes.find((one) => one.outcome === outcome)}
+        {const count = $derived(outcomes.find((one) => one.outcome === outcome))}
         <div>
           <dt>{t(`calls.outcome.${outcome}`)}</dt>
           <dd data-outcome={outcome}>{count?.tickets ?? 0}</dd>

@@ -23,7 +23,7 @@
       </label>
     {:else}<strong>{name}</strong>{/if}
     {#if call.rung_at}
-      {@const when = `${dayShort(call.rung_at, zone)}, ${time(call.rung_at, zone)}`}
+      {const when = $derived(`${dayShort(call.rung_at, zone)}, ${time(call.rung_at, zone)}`)}
       <span class="small dim">
         <Filled text={t(call.rung_by ? 'calls.rung.by' : 'calls.rung')} name={call.rung_by ?? ''} {when} />
       </span>

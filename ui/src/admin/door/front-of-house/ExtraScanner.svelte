@@ -79,7 +79,7 @@
 </script>
 
 <div>
-  <div class="verdict" class:old={work.busy} data-verdict={tone} role="status" aria-live="assertive">
+  <div class={['verdict', { old: work.busy }]} data-verdict={tone} role="status" aria-live="assertive">
     {#if work.problem}
       <span class="form" aria-hidden="true">!</span>
       <div><strong>{t('verdict.not.asked')}</strong></div>
@@ -95,7 +95,7 @@
           <span class={tone === 'ok' ? 'type' : 'seat'} translate="no">{nameOf(line)}</span>
         {/each}
         {#each earlier as line (`${line.order}/${line.line}`)}
-          <span class:seat={tone === 'no'}>
+          <span class={{ seat: tone === 'no' }}>
             {#if sameTime}{nameOf(line)}{:else}<Filled
                 text={t('interval.earlier')}
                 line={nameOf(line)}
@@ -109,7 +109,7 @@
   <div class="stack">
     {#if work.problem}<Refusal problem={work.problem} />{/if}
     {#if last?.verdict === 'collected' && !work.problem}
-      {@const done = last}
+      {const done = $derived(last)}
       <button class="button wide" type="button" disabled={work.busy} onclick={() => undo(done)}>
         {t('interval.undo')}
       </button>

@@ -45,9 +45,9 @@
 <!-- A printout does not show the search, so it must not be narrowed by one. -->
 <svelte:window onbeforeprint={() => flushSync(() => (search = ''))} />
 {#if page}
-  {@const { shown, sheet, extras } = page}
-  {@const { event, showtime, zone } = shown}
-  {@const find = t(showtime.unnumbered ? 'foh.find.standing' : 'foh.find')}
+  {const { shown, sheet, extras } = $derived(page)}
+  {const { event, showtime, zone } = $derived(shown)}
+  {const find = $derived(t(showtime.unnumbered ? 'foh.find.standing' : 'foh.find'))}
   {#snippet warning()}
     {#if showtime.state === 'cancelled' || showtime.state === 'postponed'}
       <p class="note bad"><strong>{t(`state.${showtime.state}`)}</strong></p>

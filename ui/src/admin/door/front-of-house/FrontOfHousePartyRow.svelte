@@ -49,7 +49,7 @@
   <div class="next">
     {#if party.to_pay?.amount}<strong><Filled text={t('foh.to_pay')} amount={money(party.to_pay)} /></strong>{/if}
     {#if party.held_until}
-      {@const when = `${dayShort(party.held_until, shown.zone)}, ${time(party.held_until, shown.zone)}`}
+      {const when = $derived(`${dayShort(party.held_until, shown.zone)}, ${time(party.held_until, shown.zone)}`)}
       <span class="small dim"><Filled text={t('foh.held')} {when} /></span>
     {/if}
     {#if list === 'pickups' && party.order}

@@ -73,7 +73,7 @@
         </header>
         <ul class="plain todo">
           {#each sheet.blocks as block (block.id)}
-            {@const rows = seatsIn(block.places.map(({ label }) => label))}
+            {const rows = $derived(seatsIn(block.places.map(({ label }) => label)))}
             <li class="columns">
               <strong>{block.reason || t('house.no.reason')}</strong>
               <span>

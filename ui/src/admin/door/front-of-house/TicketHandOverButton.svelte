@@ -23,8 +23,7 @@
   {#if isCollected}<span class="tag ok">{t('pickup.collected')}</span>{/if}
   {#if may('sell')}
     <button
-      class="button no-print"
-      class:quiet={isCollected}
+      class={['button no-print', { quiet: isCollected }]}
       type="button"
       aria-label="{label}: {name}"
       aria-disabled={work.busy}

@@ -31,7 +31,7 @@
       {t('pickup.leave')}
     </label>
     {#if order.pickup && offersHandOver}
-      {@const name = order.buyer.name || order.booking_reference}
+      {const name = $derived(order.buyer.name || order.booking_reference)}
       <TicketHandOverButton order={order.id} {name} isCollected={order.pickup === 'collected'} {onchange} />
     {/if}
     {#if work.problem}<Refusal problem={work.problem} />{/if}

@@ -68,8 +68,8 @@
   </p>
   <ul class="plain">
     {#each found?.slice(0, most) ?? [] as one (one.ticket)}
-      {@const { startsAt, inside } = door.about(one.ticket)}
-      {@const type = one.ticket_type_name === one.label ? '' : one.ticket_type_name}
+      {const { startsAt, inside } = $derived(door.about(one.ticket))}
+      {const type = $derived(one.ticket_type_name === one.label ? '' : one.ticket_type_name)}
       <li data-found>
         <span id="found-{one.ticket}">
           <strong>

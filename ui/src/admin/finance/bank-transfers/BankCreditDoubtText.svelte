@@ -9,7 +9,7 @@
 </script>
 
 {#if line.reverses}
-  {@const names = line.reverses.orders.map((order) => order.buyer || order.booking_reference).join(', ')}
+  {const names = $derived(line.reverses.orders.map((order) => order.buyer || order.booking_reference).join(', '))}
   <Filled text={t('bank.doubt.reversal.assigned')} day={calendarDay(line.reverses.booked)} {names} />
 {:else if line.doubt}
   {t(`bank.doubt.${line.doubt}.more`)}

@@ -52,7 +52,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, also by keyboard) -->
   <ul class="plain" tabindex="0" aria-labelledby="confirm-title">
     {#each credits as credit (credit.id)}
-      {@const { payer, text } = credit}
+      {const { payer, text } = $derived(credit)}
       <li>
         <span><Exact text={payer} /> <span class="small dim"><Exact {text} /></span></span>
         <strong class="num"><Exact text={money(signedAmount(credit))} /></strong>

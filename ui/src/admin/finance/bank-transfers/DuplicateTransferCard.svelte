@@ -48,7 +48,7 @@
       {#each fieldsOf(record) as [label, value] (label)}
         <div>
           <dt class="small dim">{t(label)}</dt>
-          <dd class:strong={label === 'bank.amount'}><Exact text={value || '–'} /></dd>
+          <dd class={{ strong: label === 'bank.amount' }}><Exact text={value || '–'} /></dd>
         </div>
       {/each}
     </dl>
@@ -69,7 +69,7 @@
   </div>
   <div role="radiogroup" aria-labelledby="confirm-title">
     {#each answers as one (one)}
-      {@const wording = isBatchSum && one !== 'part' ? (`batch.${one}` as const) : one}
+      {const wording = $derived(isBatchSum && one !== 'part' ? (`batch.${one}` as const) : one)}
       <label class="check">
         <input type="radio" name="answer" value={one} bind:group={answer} />
         <span>

@@ -36,11 +36,11 @@
 </script>
 
 <svelte:window ondragover={drag} ondragleave={drag} ondrop={drag} />
-<section class="card" class:over={isDraggedOver} aria-labelledby="bank-import">
+<section class={['card', { over: isDraggedOver }]} aria-labelledby="bank-import">
   <header><h2 id="bank-import">{t('bank.import')}</h2></header>
   <div class="in">
     <div class="row">
-      <label class="button" class:main={!queue.files.length}>
+      <label class={['button', { main: !queue.files.length }]}>
         <input
           class="vh"
           type="file"

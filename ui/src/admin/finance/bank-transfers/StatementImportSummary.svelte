@@ -71,7 +71,7 @@
   <ul class="plain counts">
     {#each counts.filter(([, n]) => n) as [name, n, tone] (name)}
       <li>
-        <span class="sign" class:ok={tone === 'ok'} class:warn={tone === 'warn'} aria-hidden="true">{SIGNS[tone]}</span>
+        <span class={['sign', { ok: tone === 'ok', warn: tone === 'warn' }]} aria-hidden="true">{SIGNS[tone]}</span>
         {t(`bank.import.${name}`, { n })}
       </li>
     {/each}

@@ -130,7 +130,7 @@
     <Refusal {problem} retry={() => load(draft)} />
   {/if}
   {#if draft && preview?.columns}
-    {@const { fingerprint } = preview.columns}
+    {const { fingerprint } = $derived(preview.columns)}
     <StatementColumnFields
       columns={preview.columns}
       roles={draft}

@@ -33,7 +33,7 @@
     rows={shown}
   >
     {#snippet row(line)}
-      {@const doubt = line.outcome === 'unmatched' || line.outcome === 'uncertain' ? line.doubt : undefined}
+      {const doubt = $derived(line.outcome === 'unmatched' || line.outcome === 'uncertain' ? line.doubt : undefined)}
       <tr data-outcome={line.outcome}>
         <td class="dim nowrap" data-name={t('bank.preview.line')}>{line.line}</td>
         <td class="nowrap"><Exact text={calendarDay(line.booked)} /></td>

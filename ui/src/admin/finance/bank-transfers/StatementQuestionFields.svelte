@@ -4,6 +4,7 @@
   import { money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
+  import { withChecked } from '$admin/kit/checked';
   import type { Answers } from './statements';
   import { t } from 'texts:admin-bank';
 
@@ -57,7 +58,14 @@
       <legend>{t('bank.ask.outgoing')}</legend>
       {#each unsigned as number (number)}
         <label class="check">
-          <input type="checkbox" value={number} bind:group={outgoing} onchange={answerDirection} />
+          <input
+            type="checkbox"
+            value={number}
+            bind:checked={
+              () => outgoing.includes(number), (on) => (outgoing = withChecked(unsigned, outgoing, number, on))
+            }
+            onchange={answerDirection}
+          />
           <Exact text={t('bank.import.line', { line: number, why: describe(number) })} />
         </label>
       {/each}

@@ -7,7 +7,7 @@
 </script>
 
 {#each values as value, nth (nth)}
-  <td class="n" class:dim={!value} class:strong={nth === values.length - 1} data-label={labels[nth]} translate="no">
+  <td class={['n', { dim: !value, strong: nth === values.length - 1 }]} data-label={labels[nth]} translate="no">
     {value ? amountIn(currency)(value) : '–'}
   </td>
 {/each}

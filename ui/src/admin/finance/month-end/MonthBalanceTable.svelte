@@ -30,7 +30,7 @@
   </thead>
   <tbody>
     {#each accounts as [account, href] (account)}
-      {@const { opening, added, released, closing } = section[account]}
+      {const { opening, added, released, closing } = $derived(section[account])}
       <tr data-balance={account}>
         <th scope="row"><a {href}>{t(`month.balance.${account}`)}</a></th>
         <AmountCells {labels} values={[opening, added, -released, closing]} currency={section.currency} />

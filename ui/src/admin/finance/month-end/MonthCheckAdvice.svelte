@@ -33,7 +33,7 @@
 {/if}
 {#if kind === 'recorded_transfers'}<UnconfirmedTransferList {month} />{/if}
 {#if link && !month.closed_at}
-  {@const [href, label] = link}
+  {const [href, label] = $derived(link)}
   <a class="button small" {href} target={href.startsWith('/') ? undefined : '_blank'}>{label}</a>
 {/if}
 

@@ -31,7 +31,7 @@
   </header>
   <ul class="plain todo">
     {#each shown as check (check.kind)}
-      {@const [tone, sign] = SIGNS[check.status]}
+      {const [tone, sign] = $derived(SIGNS[check.status])}
       <li data-check={check.kind} data-status={check.status}>
         <span class="sign {tone}" aria-hidden="true">{sign}</span>
         {#if check.status === 'passed'}

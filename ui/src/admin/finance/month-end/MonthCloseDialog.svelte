@@ -1,6 +1,7 @@
 <!-- Asks before a month is closed for good, and has each warning accepted. -->
 <script lang="ts">
   import { client, given } from '$lib/api/client';
+  import { withChecked } from '$admin/kit/checked';
   import { amountIn } from '$admin/kit/money/format';
   import Sums from '$admin/finance/books/Sums.svelte';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
@@ -14,6 +15,7 @@
 
   let { month, ondone }: { month: Month; ondone: () => void } = $props();
   const warnings = $derived(month.checks.filter((check) => check.status === 'warning'));
+  const warningKinds = $derived(warnings.map(({ kind }) => kind));
   let accepted: string[] = $state([]);
   let gapReason = $state('');
   const lacksReason = $derived(!!month.statement_gaps?.length && !gapReason.trim());
@@ -45,7 +47,14 @@
   {#each warnings as check (check.kind)}
     <div>
       <label class="check">
-        <input type="checkbox" value={check.kind} bind:group={accepted} />
+        <input
+          type="checkbox"
+          value={check.kind}
+          bind:checked={
+            () => accepted.includes(check.kind),
+            (on) => (accepted = withChecked(warningKinds, accepted, check.kind, on))
+          }
+        />
         {check.kind === 'order'
           ? t('month.close.order')
           : t('month.close.anyway', { problem: describeProblem(month, check) })}

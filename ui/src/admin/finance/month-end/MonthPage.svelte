@@ -53,7 +53,7 @@
 </script>
 
 {#snippet status()}
-  {#if month}<span class="tag" class:ok={month.closed_at}>
+  {#if month}<span class={['tag', { ok: month.closed_at }]}>
       {t(month.closed_at ? 'month.closed' : 'month.open')}
     </span>{/if}
 {/snippet}
@@ -64,8 +64,7 @@
   <a class="button quiet" href="/admin/month/settings">{t('month.settings')}</a>
   {#if month}
     <button
-      class="button"
-      class:main={month.closed_at}
+      class={['button', { main: month.closed_at }]}
       type="button"
       disabled={isBusy}
       aria-describedby={hasDatevNumbers ? undefined : 'month-no-datev'}
@@ -100,7 +99,7 @@
     <div class="columns">
       <div class="stack figures-column">
         {#each month.sections as section (section.currency)}
-          {@const suffix = month.sections.length > 1 ? ` (${section.currency})` : ''}
+          {const suffix = $derived(month.sections.length > 1 ? ` (${section.currency})` : '')}
           <MonthTakingsTable {month} {section} {suffix} />
           <MonthBalanceTable {month} {section} {suffix} />
           <MonthSalesTables {month} {section} {suffix} />

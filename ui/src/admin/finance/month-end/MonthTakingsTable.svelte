@@ -52,7 +52,7 @@
   </thead>
   <tbody>
     {#each section.methods as flow (flow.method)}
-      {@const { source, difference, gap } = checkOf(flow.method)}
+      {const { source, difference, gap } = $derived(checkOf(flow.method))}
       <tr data-method={flow.method}>
         <th scope="row"><a href={reportUrl(month, 'method')}>{methodName(flow.method)}</a></th>
         <AmountCells {labels} values={[flow.received, -flow.paid_out, flow.received - flow.paid_out]} {currency} />

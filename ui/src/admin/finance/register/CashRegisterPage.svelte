@@ -31,8 +31,8 @@
 <Head title={t('nav.register')} />
 <Loaded of={register}>
   {#snippet children({ settings, openTills })}
-    {@const isOn = settings.other_register}
-    {@const action = t(isOn ? 'register.switch.off' : 'register.switch.on')}
+    {const isOn = $derived(settings.other_register)}
+    {const action = $derived(t(isOn ? 'register.switch.off' : 'register.switch.on'))}
     <section class="card" aria-labelledby="register-state">
       <header><h2 id="register-state">{t(isOn ? 'register.on' : 'register.off')}</h2></header>
       <div class="in stack">
@@ -51,8 +51,7 @@
       </div>
       <footer class="row">
         <button
-          class="button"
-          class:main={!isOn}
+          class={['button', { main: !isOn }]}
           type="button"
           disabled={!!openTills.length}
           onclick={() => (isAsking = true)}

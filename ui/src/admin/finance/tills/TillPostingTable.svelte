@@ -51,9 +51,13 @@
       data-postings
     >
       {#snippet row(posting)}
-        {@const href = posting.order ? `/admin/order/${posting.order}` : posting.gift && `/admin/gifts/${posting.gift}`}
-        {@const tickets = posting.tickets > 0 && t('till.postings.tickets', { n: posting.tickets })}
-        {@const cash = posting.tenders.reduce((sum, tender) => sum + (tender.method === 'cash' ? tender.amount : 0), 0)}
+        {const href = $derived(
+          posting.order ? `/admin/order/${posting.order}` : posting.gift && `/admin/gifts/${posting.gift}`,
+        )}
+        {const tickets = $derived(posting.tickets > 0 && t('till.postings.tickets', { n: posting.tickets }))}
+        {const cash = $derived(
+          posting.tenders.reduce((sum, tender) => sum + (tender.method === 'cash' ? tender.amount : 0), 0),
+        )}
         <tr>
           <th scope="row">
             {#if href}<a {href}>{posting.label}</a>{:else}{posting.label}{/if}

@@ -12,7 +12,7 @@
 {#if changes.length}
   <ul class="plain">
     {#each showsAll ? changes : changes.slice(0, SHOWN_MAX) as change, index (index)}
-      {@const { label, values } = describe(change, zone)}
+      {const { label, values } = $derived(describe(change, zone))}
       <li><span class="dim">{label}:</span> {values ?? t('audit.changed')}</li>
     {/each}
   </ul>

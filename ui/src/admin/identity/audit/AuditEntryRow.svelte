@@ -27,7 +27,7 @@
         {deed.object_name}
       </span>{/if}
   </td>
-  <td class="whole changes" class:none={!deed.changes?.length}>
+  <td class={['whole changes', { none: !deed.changes?.length }]}>
     <AuditChangeList changes={deed.changes} zone={venueZone} />
   </td>
   <td class="small dim wide-only">{deed.address}</td>

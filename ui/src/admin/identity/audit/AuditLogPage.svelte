@@ -85,7 +85,7 @@
     </label>
   {/each}
   {#if filters.actor || filters.object || filters.action}
-    {@const first = list.items?.find(({ actor }) => actor === filters.actor)}
+    {const first = $derived(list.items?.find(({ actor }) => actor === filters.actor))}
     <button class="button" type="button" onclick={() => filter({ actor: '', object: '', action: '' })}>
       {first ? t('audit.only', { what: actorOf(first) }) : t('audit.only.related')} ×
     </button>

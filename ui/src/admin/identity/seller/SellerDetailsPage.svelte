@@ -73,8 +73,8 @@
 {#if work.problem}<Refusal problem={work.problem} />{/if}
 <Loaded of={stored} />
 {#if draft}
-  {@const edited = draft}
-  {@const required = !isBlank(draft.seller)}
+  {const edited = $derived(draft)}
+  {const required = $derived(!isBlank(draft.seller))}
   <form id="seller" class="cols even" oninput={() => (isSaved = false)} onsubmit={(event) => save(event, edited)}>
     <div class="slip stack">
       <Field label={t('seller.name')} bind:value={draft.seller.name} {required} maxlength={200} />

@@ -38,8 +38,8 @@
 
 <div class="fields">
   {#each columns as column (column.at)}
-    {@const warning = warningOf(column)}
-    {@const isOpen = column.isUnsure || column.asks}
+    {const warning = $derived(warningOf(column))}
+    {const isOpen = $derived(column.isUnsure || column.asks)}
     <label class="field">
       <span>{nameOf(column)}</span>
       <select bind:value={() => (isOpen ? 'unsure' : column.meaning), (meaning) => choose(column, meaning)}>

@@ -125,14 +125,14 @@
     <ImportSampleTable {lines} rows={accepted} {stored} />
     {#if isOpen}<p class="note warn" data-open>{t('lists.open')}</p>
     {:else if !accepted.length}<p class="note warn">{words.nothing}</p>{/if}
-    <button class="button" class:main={!run} disabled={!rows.length || isOpen}>
+    <button class={['button', { main: !run }]} disabled={!rows.length || isOpen}>
       {t('cus.import.check', { n: new Set(rows.map(({ line }) => line)).size })}
     </button>
   </ImportFileSteps>
   <div class="stack" aria-live="polite">
     {#if run?.isDone}
-      {@const { counts, refused, mode } = run}
-      {@const action = kind.action(counts.created + counts.completed, run)}
+      {const { counts, refused, mode } = $derived(run)}
+      {const action = $derived(kind.action(counts.created + counts.completed, run))}
       <h2>{t(mode.preview ? 'cus.import.preview' : 'cus.import.done')}</h2>
       <dl class="figures">
         {#each Object.entries({ ...words.outcomes, refused: t('cus.outcome.refused') }) as [key, name] (key)}

@@ -19,7 +19,7 @@
 {#if doubtful.length}
   <p class="note warn">{t('cus.import.unused.marketing', { names: list(doubtful.map(nameOf)) })}</p>
 {/if}
-{#if sheets.length}{@const names = list(sheets)}
+{#if sheets.length}{const names = $derived(list(sheets))}
   <p class="note" data-sheets>
     {hasConsents ? t('cus.import.unused.sheets', { names }) : t('lists.sheets', { names })}
   </p>{/if}

@@ -7,6 +7,6 @@
 </script>
 
 {#each plans as plan (plan.id)}
-  {@const version = versionOf(plan, plans)}
+  {const version = $derived(versionOf(plan, plans))}
   <option value={plan.id}>{version ? t('moving.plan.version', { name: plan.name, version }) : plan.name}</option>
 {/each}

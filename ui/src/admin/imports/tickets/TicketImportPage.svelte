@@ -158,8 +158,8 @@
   </p>{/if}
 <div class="stack">
   {#if it.done}
-    {@const { tickets, made } = it.done}
-    {@const dates = made.filter(({ kind }) => kind === 'date').map((date) => date.id)}
+    {const { tickets, made } = $derived(it.done)}
+    {const dates = $derived(made.filter(({ kind }) => kind === 'date').map((date) => date.id))}
     <div class="card empty" data-done={tickets}>
       <h2>
         {tickets ? t('moving.done', { n: tickets }) : t(made.length ? 'moving.done.dates' : 'moving.nothing')}

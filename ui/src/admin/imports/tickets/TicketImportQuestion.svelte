@@ -15,7 +15,7 @@
   const id = $props.id();
 </script>
 
-<div class="note" class:warn={value === undefined} role="radiogroup" aria-labelledby={id} data-question={name}>
+<div class={['note', { warn: value === undefined }]} role="radiogroup" aria-labelledby={id} data-question={name}>
   <p {id}><strong>{question}</strong></p>
   {#if detail}<p>{detail}</p>{/if}
   {#if lines?.length}<div><LineNumberList {lines} /></div>{/if}

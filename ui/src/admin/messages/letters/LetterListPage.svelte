@@ -71,8 +71,7 @@
 <Head title={t('nav.post')}>
   {#if isPast ? envelopes.length > left : left}
     <button
-      class="button"
-      class:main={!isPast && !toMark.length}
+      class={['button', { main: !isPast && !toMark.length }]}
       type="button"
       aria-disabled={printing.busy}
       onclick={() => printing.busy || printing.do(printAll)}
@@ -91,15 +90,14 @@
   {#if printing.busy}
     <label class="note row"><progress></progress>{t('post.printing')}</label>
   {:else if marked.length || toMark.length}
-    <div class="note row" class:good={marked.length}>
+    <div class={['note row', { good: marked.length }]}>
       <span>
         {t(marked.length ? 'post.marked' : 'post.printed', {
           n: envelopesOf(marked.length ? marked : toMark).length,
         })}
       </span>
       <button
-        class="button"
-        class:main={!marked.length}
+        class={['button', { main: !marked.length }]}
         type="button"
         aria-disabled={work.busy}
         onclick={() => work.busy || work.do(markAllOrUndo)}

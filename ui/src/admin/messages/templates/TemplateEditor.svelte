@@ -89,7 +89,7 @@
 </script>
 
 <div class="source input" style:--lines={lines}>
-  <pre aria-hidden="true" translate="no">{#each pieces as line, nth (nth)}<span class:here={nth + 1 === wrong}
+  <pre aria-hidden="true" translate="no">{#each pieces as line, nth (nth)}<span class={{ here: nth + 1 === wrong }}
         >{#each line as { text, kind }, n (n)}{#if kind}<i data-chip={kind}>{text}</i>{:else}{text}{/if}{/each}{nth +
           1 <
         pieces.length

@@ -22,7 +22,7 @@
 
 <ActionDialog title={t('system.time.ask')} does={t('system.time.set')} grave ready={!!change} run={set} onno={onclose}>
   {#if preview && change}
-    {@const now = preview.time.cluster_time}
+    {const now = $derived(preview.time.cluster_time)}
     <p>{t('system.time.change', { from: when(now), to: when(new Date(Date.parse(now) + change).toISOString()) })}</p>
     {#if effects.length}
       <ul>

@@ -63,8 +63,8 @@
     rows={[...cluster.nodes].sort((a, b) => nameOf(a).localeCompare(nameOf(b)))}
   >
     {#snippet row(node)}
-      {@const figures = figuresOf(node, cluster)}
-      {@const target = { node: node.id, name: nameOf(node) }}
+      {const figures = $derived(figuresOf(node, cluster))}
+      {const target = $derived({ node: node.id, name: nameOf(node) })}
       <tr data-member={node.id}>
         <th scope="row" class="whole">
           {target.name}<br /><span class="small dim">{node.address} · {node.id}</span>

@@ -54,7 +54,7 @@
   </header>
   <ul class="plain todo">
     {#if time}
-      {@const condition = time.condition as TimeCondition}
+      {const condition = $derived(time.condition as TimeCondition)}
       {@render row(
         t('system.time'),
         { text: t(`system.time.${condition}`), tone: condition === 'right' ? 'ok' : 'warn' },
@@ -70,7 +70,7 @@
       )}
     {/if}
     {#if mail}
-      {@const { last_sent_at: last, waiting } = mail.outbox}
+      {const { last_sent_at: last, waiting } = $derived(mail.outbox)}
       {@render row(
         t('services.mail'),
         mailStanding(mail),

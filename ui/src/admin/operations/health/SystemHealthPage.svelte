@@ -65,7 +65,7 @@
 
 <!-- A kind that has no text here is shown in the server's words. -->
 {#snippet text(key: string, english: string)}
-  {@const own = sayIf(`system.${key}`)}
+  {const own = $derived(sayIf(`system.${key}`))}
   <span lang={own ? undefined : 'en'}>{own ?? english}</span>
 {/snippet}
 
@@ -88,10 +88,10 @@
         <header><h2 id="attention">{t('system.attention')}</h2></header>
         <ul class="plain">
           {#each health.conditions as condition (`${condition.kind} ${condition.node ?? ''}`)}
-            {@const { kind, node, urgent, since, detail } = condition}
-            {@const page = PAGES[kind.replace(/_.*/, '')]}
+            {const { kind, node, urgent, since, detail } = $derived(condition)}
+            {const page = $derived(PAGES[kind.replace(/_.*/, '')])}
             <li data-condition={kind}>
-              <span class="tag" class:bad={urgent} class:warn={!urgent}>
+              <span class={['tag', { bad: urgent, warn: !urgent }]}>
                 {t(urgent ? 'system.urgent' : 'system.soon')}
               </span>
               <div>

@@ -87,9 +87,9 @@
   {#if list.problem}<div class="in"><Refusal problem={list.problem} retry={() => list.load()} /></div>{/if}
   <ul class="plain">
     {#each list.items ?? [] as change (change.id)}
-      {@const { id } = change}
-      {@const is = stateOf(change)}
-      {@const page = pageOf(change)}
+      {const { id } = $derived(change)}
+      {const is = $derived(stateOf(change))}
+      {const page = $derived(pageOf(change))}
       <li data-change={change.action} data-state={is}>
         <LostChangeText {change} id="deed-{id}" />
         <div class="row">
@@ -138,8 +138,8 @@
   {/if}
 </section>
 {#if repeats}
-  {@const change = repeats}
-  {@const isErasure = change.action.endsWith('_erased') || change.action === 'account_deleted'}
+  {const change = $derived(repeats)}
+  {const isErasure = $derived(change.action.endsWith('_erased') || change.action === 'account_deleted')}
   <ActionDialog
     title={t('lost.changes.repeat.title')}
     does={t('lost.changes.repeat')}
@@ -151,8 +151,8 @@
     <p>{t(isErasure ? 'lost.changes.repeat.erasure' : 'lost.changes.repeat.more')}</p>
   </ActionDialog>
 {:else if ticksAll}
-  {@const changes = ticksAll}
-  {@const does = t('lost.changes.all', { n: changes.length })}
+  {const changes = $derived(ticksAll)}
+  {const does = $derived(t('lost.changes.all', { n: changes.length }))}
   <ActionDialog title={does} {does} run={() => tickAll(changes)} onno={() => (ticksAll = undefined)}>
     <p>{t('lost.changes.all.more')}</p>
   </ActionDialog>

@@ -34,8 +34,8 @@
     {#if isOwn}<span class="tag">{t('lost.changes.own')}</span>{/if}
   </p>
   {#each people as person, index (index)}
-    {@const erased = t(person.customer ? 'lost.changes.whose' : 'lost.changes.erased')}
-    {@const label = person.name === null ? erased : person.name || t('lost.nameless')}
+    {const erased = $derived(t(person.customer ? 'lost.changes.whose' : 'lost.changes.erased'))}
+    {const label = $derived(person.name === null ? erased : person.name || t('lost.nameless'))}
     <p>
       {#if person.customer}<a href="/admin/customer/{person.customer}">{label}</a>{:else}{label}{/if}
       {#if person.email && person.email !== label}<span class="dim"><Exact text={person.email} /></span>{/if}

@@ -86,7 +86,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, also by keyboard) -->
   <ul class="plain" tabindex="0" aria-labelledby="confirm-title">
     {#each planned as sale (sale.id)}
-      {@const wait = waits.get(sale.id)}
+      {const wait = $derived(waits.get(sale.id))}
       <li>
         <span>
           <Exact text={labelOf(sale)} />

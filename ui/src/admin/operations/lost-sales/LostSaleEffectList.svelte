@@ -51,9 +51,9 @@
   const promised = $derived(totals(sales.map((sale) => sale.refunds_promised).filter(({ amount }) => amount)));
 </script>
 
-<ul class:plain={effects.length === 1}>
+<ul class={{ plain: effects.length === 1 }}>
   {#each new Set(effects) as effect (effect)}
-    {@const n = effects.filter((other) => other === effect).length}
+    {const n = $derived(effects.filter((other) => other === effect).length)}
     <li>
       <Filled text={t(effect)} amount={promised} />
       {#if n < sales.length}<span class="tag">{t('lost.count', { n })}</span>{/if}

@@ -43,7 +43,7 @@
 </script>
 
 {#snippet act(decision: Decision)}
-  {@const label = t(decision === 'restore' ? restoreKey([sale]) : `lost.${decision}`)}
+  {const label = $derived(t(decision === 'restore' ? restoreKey([sale]) : `lost.${decision}`))}
   <button type="button" aria-label="{label}: {labelOf(sale)}" onclick={() => onask(decision)}>{label}</button>
 {/snippet}
 
@@ -72,7 +72,7 @@
     {:else if sale.kind.startsWith('gift_voucher')}
       <p>{t('lost.gift')} <Exact text={sale.gift_voucher_sold ?? ''} /></p>
     {:else if sale.kind === 'tickets' && (sale.showtimes.length || sale.places_text)}
-      <span class="tag" class:warn={!sale.blocked && !isDismissed}>
+      <span class={['tag', { warn: !sale.blocked && !isDismissed }]}>
         {t(sale.blocked ? 'lost.blocked' : 'lost.blocked.not')}
       </span>
     {/if}

@@ -139,8 +139,8 @@
   {/snippet}
 </Loaded>
 {#if outcome}
-  {@const { decision, done, left } = outcome}
-  {@const only = done.length === 1 ? done[0] : undefined}
+  {const { decision, done, left } = $derived(outcome)}
+  {const only = $derived(done.length === 1 ? done[0] : undefined)}
   <div class="note pinned {left ? 'warn' : 'good'}" role="status" tabindex="-1" bind:this={note}>
     <p>
       <strong>

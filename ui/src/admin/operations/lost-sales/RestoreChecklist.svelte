@@ -10,7 +10,7 @@
 
 <details class="slip" open={!!gap} data-checklist={gap ?? 'read'}>
   <summary class="strong">{t('lost.check')}</summary>
-  <p class:strong={gap}>{t(gap ? `lost.log.${gap}` : 'lost.log.end')}</p>
+  <p class={{ strong: gap }}>{t(gap ? `lost.log.${gap}` : 'lost.log.end')}</p>
   <ul>
     {#each search.checklist as item (item)}
       <li><strong>{sayIf(`lost.check.${item}`) ?? item}</strong> {sayIf(`lost.check.${item}.do`)}</li>

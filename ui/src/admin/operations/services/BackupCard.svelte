@@ -69,7 +69,7 @@
     {:else if view !== 'status'}
       <RecoveryKeyForm saved={view} {onstored} />
     {:else}
-      {@const { target } = status}
+      {const { target } = $derived(status)}
       {#if target && isUnconfirmed}<p class="note warn">{t('services.key.unconfirmed')}</p>{/if}
       <BackupStatusDetails {status} />
       {#if work.problem}<Refusal problem={work.problem} />{/if}

@@ -16,7 +16,7 @@
 </script>
 
 {#if condition !== 'ok'}
-  <div class:note={condition === 'failing'} class:bad={condition === 'failing'} class="about">
+  <div class={['about', { note: condition === 'failing', bad: condition === 'failing' }]}>
     <p>{t(`services.backup.is.${condition}.more`)}</p>
     {#if error}<p class="small">{t('services.reply')} <span lang="en">{error}</span></p>{/if}
   </div>

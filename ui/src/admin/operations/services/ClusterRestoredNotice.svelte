@@ -60,7 +60,7 @@
 {#if asks === 'open'}
   <SalesOpenDialog {restore} {lostSales} {unblocked} {reload} onclose={() => (asks = undefined)} />
 {:else if asks}
-  {@const does = t('services.restored.send')}
+  {const does = $derived(t('services.restored.send'))}
   <ActionDialog title={does} {does} run={sendSetAside} onno={() => (asks = undefined)}>
     <p>{t('services.restored.send.more')}</p>
   </ActionDialog>

@@ -18,7 +18,7 @@
 </script>
 
 {#if count || search?.since}
-  <p class:note={isNote} class:warn={isNote && count > 0} data-lost-sales>
+  <p class={{ note: isNote, warn: isNote && count > 0 }} data-lost-sales>
     {#if search?.open}<strong>{t('services.lost.open', { n: search.open })}</strong>{/if}
     {#if elsewhere > 0 && (search ?? !mayRead)}{t('services.lost.elsewhere', { n: elsewhere })}{/if}
     {#if progress !== 'unrestored'}{t(`services.lost.${progress}`)}{/if}

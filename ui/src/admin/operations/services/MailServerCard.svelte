@@ -86,7 +86,7 @@
           </button>
         {/if}
         {#if source === 'none' || source === 'saved'}
-          <button class="button" class:main={!server} type="button" onclick={() => edit(true)}>
+          <button class={['button', { main: !server }]} type="button" onclick={() => edit(true)}>
             {t(server ? 'services.change' : 'services.mail.set_up')}
           </button>
         {/if}
@@ -103,7 +103,7 @@
   </div>
 </section>
 {#if isAsking}
-  {@const does = t(source === 'saved' ? 'services.turn_off' : 'services.mail.remove')}
+  {const does = $derived(t(source === 'saved' ? 'services.turn_off' : 'services.mail.remove'))}
   <ActionDialog title={t('services.mail.off')} {does} grave run={turnOff} onno={() => (isAsking = false)}>
     <p>{t(source === 'saved' ? 'services.mail.off.more' : 'services.mail.off.unused')}</p>
   </ActionDialog>

@@ -44,7 +44,7 @@
   {#if saved.on_data_disk}<p class="note warn">{t('services.backup.data_disk')}</p>{/if}
   {#if saved.keeps_deleted_objects}<p class="note warn">{t('services.backup.versioned')}</p>{/if}
   <label class="check"><input type="checkbox" required bind:checked={isStored} />{t('services.key.stored')}</label>
-  <button class="button" class:main={isStored}>{t('services.key.done')}</button>
+  <button class={['button', { main: isStored }]}>{t('services.key.done')}</button>
 </form>
 
 <style>

@@ -27,7 +27,7 @@
 </script>
 
 {#if best}
-  {@const verdict = campaigns.length > 1 ? 'best' : 'only'}
+  {const verdict = $derived(campaigns.length > 1 ? 'best' : 'only')}
   <Twin
     {title}
     answer={t(`run.campaigns.${verdict}`, { tagged, all, name: best.name, n: best.tickets })}

@@ -55,7 +55,7 @@
 </script>
 
 {#snippet line(nth: number, points: string)}
-  <polyline class:own={!nth} stroke-dasharray={DASHES[nth - 1]} {points} />
+  <polyline class={{ own: !nth }} stroke-dasharray={DASHES[nth - 1]} {points} />
 {/snippet}
 
 <Twin {title} {answer}>

@@ -27,10 +27,10 @@
 
 <ul class="plain">
   {#each postings as posting (posting.id)}
-    {@const format = amountIn(posting.currency)}
+    {const format = $derived(amountIn(posting.currency))}
     <li data-posting={posting.kind}>
       {#each posting.tenders as { method, amount, reference }, n (n)}
-        <div class:reversed={posting.reversed}>
+        <div class={{ reversed: posting.reversed }}>
           <span>
             {#if posting.kind !== 'cash_movement'}{methodName(method)}{/if}
             {#if method === 'gift' && reference}

@@ -19,13 +19,15 @@
 </script>
 
 {#each sale.member.standing.benefits as one (one.scheme)}
-  {@const names = new Set(types.flatMap(({ id, name }) => (one.ticket_types.includes(id) ? name : [])))}
-  {@const limited = [...(one.discount ? [discountText(one.discount)] : []), ...names].join(', ')}
-  {@const all = [
-    limited && `${limited}: ${t('mem.left', { n: leftOf(one), of: one.tickets })}`,
-    one.waives_fees && t('mem.no_fees'),
-    one.free_companion && t('mem.companion'),
-  ].filter(Boolean)}
+  {const names = $derived(new Set(types.flatMap(({ id, name }) => (one.ticket_types.includes(id) ? name : []))))}
+  {const limited = $derived([...(one.discount ? [discountText(one.discount)] : []), ...names].join(', '))}
+  {const all = $derived(
+    [
+      limited && `${limited}: ${t('mem.left', { n: leftOf(one), of: one.tickets })}`,
+      one.waives_fees && t('mem.no_fees'),
+      one.free_companion && t('mem.companion'),
+    ].filter(Boolean),
+  )}
   {#if all.length}<p class="note small" data-benefits><strong>{one.name}</strong> · {all.join(' · ')}</p>{/if}
 {/each}
 {#if sale.isPresale}<p class="note small" data-in-presale>{t('mem.in_presale')}</p>{/if}

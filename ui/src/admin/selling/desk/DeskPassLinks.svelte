@@ -9,8 +9,8 @@
 </script>
 
 {#await reading then all}
-  {@const passes = all.filter(
-    (one) => one.pass && isSoldAtDesk(one) && one.dates.some((date) => date.showtime === showtime),
+  {const passes = $derived(
+    all.filter((one) => one.pass && isSoldAtDesk(one) && one.dates.some((date) => date.showtime === showtime)),
   )}
   {#if passes.length}
     <nav class="row" aria-label={t('desk.passes')}>

@@ -34,7 +34,7 @@
   />
   {#if slots.current}
     {#each slots.current.slots.filter((slot) => slot.id === current.id || endOf(slot) > now()) as slot (slot.id)}
-      {@const n = (slot.id === current.id ? free : undefined) ?? slot.places.free}
+      {const n = $derived((slot.id === current.id ? free : undefined) ?? slot.places.free)}
       <a href="/admin/desk/{slot.id}" aria-current={slot.id === current.id ? 'true' : undefined}>
         <b><Exact text={time(slot.starts_at, slot.zone ?? 'UTC')} /></b>
         <span class="small dim">{n ? t('desk.left', { n }) : t('desk.gone')}</span>

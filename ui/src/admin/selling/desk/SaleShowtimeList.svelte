@@ -15,10 +15,12 @@
 
 <ul class="plain" aria-label={t('desk.items')}>
   {#each sorted as item (item.hold.id)}
-    {@const { hold, showtime, title, zone } = item}
-    {@const when = hold.package
-      ? t('desk.subscription.dates', { n: hold.package.dates.length })
-      : `${dayShort(showtime.starts_at, zone)}, ${time(showtime.starts_at, zone)}`}
+    {const { hold, showtime, title, zone } = $derived(item)}
+    {const when = $derived(
+      hold.package
+        ? t('desk.subscription.dates', { n: hold.package.dates.length })
+        : `${dayShort(showtime.starts_at, zone)}, ${time(showtime.starts_at, zone)}`,
+    )}
     <li data-item={showtime.id}>
       <div>
         <a href="/admin/desk/{showtime.id}"><strong>{title}</strong>, <Exact text={when} /></a>
@@ -41,7 +43,7 @@
     </li>
   {/each}
   {#each lines as { name, quantity, price }, n (n)}
-    {@const currency = items[0]?.hold.total.currency ?? ''}
+    {const currency = $derived(items[0]?.hold.total.currency ?? '')}
     <li>
       <div>{quantity > 1 ? `${quantity} × ` : ''}{name}</div>
       <span class="num"><Exact text={money({ amount: price * quantity, currency })} /></span>

@@ -5,6 +5,7 @@
   import { money } from '$lib/i18n/format';
   import { lineName } from '$domain/order-lines/lines';
   import Filled from '$lib/components/Filled.svelte';
+  import { withChecked } from '$admin/kit/checked';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import { chargebackOwed } from '$admin/selling/orders/balance';
   import { isSelectable } from '$admin/shared/orders/ticket-groups';
@@ -22,6 +23,7 @@
 
   const valid = $derived(order.tickets.filter((ticket) => ticket.state === 'valid'));
   const kept = $derived(keptLines(order));
+  const keptLineNumbers = $derived(kept.map(({ line }) => line));
   const what = $derived(valid.length ? 'void' : 'take_back');
   const setOff = $derived(order.refunds.reduce((sum, refund) => sum + (refund.charged_back?.amount ?? 0), 0));
   /** A request that names lines voids only the tickets that it names too. */
@@ -72,7 +74,14 @@
       {#each kept as line (line.line)}
         <!-- Extras always go back with the last ticket. -->
         <label class="check">
-          <input type="checkbox" value={line.line} disabled={!!line.extra && valid.length > 0} bind:group={chosen} />
+          <input
+            type="checkbox"
+            value={line.line}
+            disabled={!!line.extra && valid.length > 0}
+            bind:checked={
+              () => chosen.includes(line.line), (on) => (chosen = withChecked(keptLineNumbers, chosen, line.line, on))
+            }
+          />
           {t('dispute.take_back.line', { name: lineName({ ...line, quantity: line.quantity - line.refunded }) })}
         </label>
       {/each}

@@ -50,7 +50,7 @@
 {#if task.kind === 'add'}
   <TicketExchangeDialog {order} tickets={upcoming} isAddition {bands} {ondone} onclose={task.close} />
 {:else if task.kind === 'exchange'}
-  {@const fee = feeFor(task.tickets, (id) => task.options.find((one) => one.id === id)?.exchange?.fee.amount)}
+  {const fee = $derived(feeFor(task.tickets, (id) => task.options.find((one) => one.id === id)?.exchange?.fee.amount))}
   <TicketExchangeDialog {order} tickets={task.tickets} {bands} {fee} {ondone} onclose={task.close} />
 {:else if task.kind === 'type'}
   <TicketTypeChangeDialog {order} tickets={task.tickets} {bands} {ondone} onclose={task.close} />

@@ -72,8 +72,7 @@
 </script>
 
 <dialog
-  class="sheet"
-  class:large={isWide}
+  class={['sheet', { large: isWide }]}
   bind:this={dialog}
   aria-labelledby="exchange-title"
   oncancel={(event) => isBusy && event.preventDefault()}

@@ -9,6 +9,7 @@
   import Filled from '$lib/components/Filled.svelte';
   import SeatList from '$domain/seat-map/SeatList.svelte';
   import SeatMap from '$domain/seat-map/SeatMap.svelte';
+  import { withChecked } from '$admin/kit/checked';
   import { offersOf } from '$admin/shared/desk/basket';
   import { chosenAt } from '$admin/selling/desk/finding';
   import Held from '$admin/selling/desk/Held.svelte';
@@ -96,7 +97,15 @@
 {#if target.problem}<Refusal problem={target.problem} retry={() => target.update()} />{/if}
 {#each target.needed as override (override)}
   <label class="note warn check">
-    <input type="checkbox" value={override} bind:group={target.allowed} onchange={() => target.update()} />
+    <input
+      type="checkbox"
+      value={override}
+      bind:checked={
+        () => target.allowed.includes(override),
+        (on) => (target.allowed = withChecked(target.needed, target.allowed, override, on))
+      }
+      onchange={() => target.update()}
+    />
     <span><strong>{t(`desk.override.${override}`)}</strong><br />{t('desk.override.log')}</span>
   </label>
 {/each}

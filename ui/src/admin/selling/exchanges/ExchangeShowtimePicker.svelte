@@ -66,8 +66,8 @@
   <p class="small dim">{t('swap.before_fee')}</p>
   <div class="dates" role="radiogroup" aria-labelledby="exchange-dates">
     {#each list.items as proposal (proposal.showtime)}
-      {@const { showtime, starts_at: start, availability, difference, current } = proposal}
-      <label class="check" class:chosen={showtime === chosen}>
+      {const { showtime, starts_at: start, availability, difference, current } = $derived(proposal)}
+      <label class={['check', { chosen: showtime === chosen }]}>
         <input
           type="radio"
           name="performance"

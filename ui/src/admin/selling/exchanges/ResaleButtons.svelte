@@ -34,8 +34,8 @@
   </button>
 {/if}
 {#if task.kind}
-  {@const n = task.tickets.length}
-  {@const amounts = task.options.flatMap(({ resale }) => resale?.amount ?? [])}
+  {const n = $derived(task.tickets.length)}
+  {const amounts = $derived(task.options.flatMap(({ resale }) => resale?.amount ?? []))}
   <Confirm
     title={t('swap.resale.sure', { n })}
     does={t('swap.resale')}

@@ -92,7 +92,7 @@
   <div class="stack">
     <h3>{t(isAddition ? 'swap.add.booked' : 'swap.old_value')}</h3>
     {#each groupBy(tickets, ({ showtime }) => showtime) as group (group[0].id)}
-      {@const [first] = group}
+      {const [first] = $derived(group)}
       <p class="old">
         <strong>
           <Exact text="{dayShort(first.starts_at, zoneOf(first))}, {time(first.starts_at, zoneOf(first))}" />

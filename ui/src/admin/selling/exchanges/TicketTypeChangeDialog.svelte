@@ -44,8 +44,8 @@
   <div class="stack">
     <p>{t('swap.type.more')}</p>
     {#each groups as group (group[0].id)}
-      {@const [first] = group}
-      {@const { band, type } = namesOf(bands, first)}
+      {const [first] = $derived(group)}
+      {const { band, type } = $derived(namesOf(bands, first))}
       <label class="field">
         <span><Exact text={group.length > 1 ? `${group.length} × ${band}` : first.label} /></span>
         <select bind:value={() => chosen[first.id] ?? first.ticket_type ?? '', (id) => (chosen[first.id] = id)}>

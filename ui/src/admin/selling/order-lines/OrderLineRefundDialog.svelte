@@ -71,9 +71,9 @@
 >
   <div>
     {#each rows as row (row.line.line)}
-      {@const { line, left } = row}
-      {@const performance = line.showtime && performanceOf(line.showtime)}
-      {@const isCounted = row.isChosen && left > 1}
+      {const { line, left } = $derived(row)}
+      {const performance = $derived(line.showtime && performanceOf(line.showtime))}
+      {const isCounted = $derived(row.isChosen && left > 1)}
       <div class="line">
         <label class="check">
           <input type="checkbox" bind:checked={row.isChosen} />
@@ -112,7 +112,7 @@
   <RefundReasonField {justification} isOffered />
   {#if sum?.amount && order.unpaid}<CancellationInvoiceNotice amount={sum} unpaid={order.unpaid} />
   {:else if sum}
-    {@const text = terms.donate_to ? t('owed.donate.preview') : t('refund.preview')}
+    {const text = $derived(terms.donate_to ? t('owed.donate.preview') : t('refund.preview'))}
     <p><strong data-preview><Filled {text} price={preview.isCurrent ? money(sum) : '–'} /></strong></p>
   {/if}
   {#if sum && !terms.donate_to}

@@ -8,7 +8,7 @@
 </script>
 
 {#await reading then funds}
-  {@const [first, second] = funds}
+  {const [first, second] = $derived(funds)}
   {#if first}
     <label class="check">
       <input type="checkbox" {disabled} bind:checked={() => !!fund, (isOn) => (fund = isOn ? first.id : null)} />

@@ -30,7 +30,7 @@
   <br /><Exact text={describe(exchange.new_tickets)} />
   <br /><Filled text={t('order.added.price')} amount={money(exchange.difference)} />
 {:else if exchange}
-  {@const { difference, fee } = exchange}
+  {const { difference, fee } = $derived(exchange)}
   <br /><Exact text={describe(exchange.tickets)} />
   <br />→ <Exact text={describe(exchange.new_tickets)} />
   <br /><Filled

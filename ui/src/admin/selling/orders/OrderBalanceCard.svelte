@@ -42,7 +42,7 @@
   <h2>{t('order.balance')}</h2>
   {#each openAmounts(order) as { kind, amount } (kind)}
     <p data-balance={kind}>
-      <strong class="num" class:open={amount.amount}><Exact text={money(amount)} /></strong>
+      <strong class={['num', { open: amount.amount }]}><Exact text={money(amount)} /></strong>
       {t(`order.balance.${kind}`)}
     </p>
   {/each}

@@ -77,8 +77,8 @@
 </script>
 
 {#snippet tick(tickets: Ticket[], label: string)}
-  {@const ids = tickets.filter(isSelectable).map(({ id }) => id)}
-  {@const count = ids.filter((id) => chosen.includes(id)).length}
+  {const ids = $derived(tickets.filter(isSelectable).map(({ id }) => id))}
+  {const count = $derived(ids.filter((id) => chosen.includes(id)).length)}
   {#if may('sell')}
     <td class="tick">
       <label class="check">
@@ -96,12 +96,12 @@
 {/snippet}
 
 {#snippet facts(group: Group)}
-  {@const [first] = group}
-  {@const { band, type } = namesOf(bands, first)}
-  {@const valid = onlyValid(group)}
-  {@const amount = group.reduce((total, ticket) => total + priceOf(order, ticket), 0)}
-  {@const benefits = group.flatMap((ticket) => memberBenefitOf(order, ticket) ?? [])}
-  {@const free = group.filter((ticket) => isFree(order, ticket) && !memberBenefitOf(order, ticket)).length}
+  {const [first] = $derived(group)}
+  {const { band, type } = $derived(namesOf(bands, first))}
+  {const valid = $derived(onlyValid(group))}
+  {const amount = $derived(group.reduce((total, ticket) => total + priceOf(order, ticket), 0))}
+  {const benefits = $derived(group.flatMap((ticket) => memberBenefitOf(order, ticket) ?? []))}
+  {const free = $derived(group.filter((ticket) => isFree(order, ticket) && !memberBenefitOf(order, ticket)).length)}
   <td>
     {band}{#if group.length === 1 && first.place_tier}&nbsp;→ {namesOf(bands, { ...first, tier: first.place_tier })
         .band}{/if}
@@ -115,7 +115,7 @@
   </td>
   <td data-admission>
     {#if first.exchanged}<span class="tag">{t('order.exchanged')}</span>
-    {:else if first.resale}<span class="tag" class:warn={isOnResale(first)}>
+    {:else if first.resale}<span class={['tag', { warn: isOnResale(first) }]}>
         {sayIf(`order.resale.${first.resale}`)}
       </span>
     {:else if !valid.length}<span class="tag">{t('order.void')}</span>
@@ -167,8 +167,8 @@
 
 {#snippet folded(groups: Group[], depth: number)}
   {#each groups as group (group[0].id)}
-    {@const key = `${depth} ${group[0].id}`}
-    {@const rows = byRow(group)}
+    {const key = $derived(`${depth} ${group[0].id}`)}
+    {const rows = $derived(byRow(group))}
     <tr data-group={depth}>
       {@render tick(group, describe(seatsOf(group), group[0]))}
       <th scope="row" style:--depth={depth}>
@@ -190,10 +190,10 @@
 {/snippet}
 
 {#snippet evening(tickets: Group)}
-  {@const [{ showtime }] = tickets}
-  {@const valid = onlyValid(tickets)}
-  {@const admitted = valid.filter(({ inside_since, left_at }) => inside_since ?? left_at).length}
-  {@const amount = tickets.reduce((total, ticket) => total + priceOf(order, ticket), 0)}
+  {const [{ showtime }] = $derived(tickets)}
+  {const valid = $derived(onlyValid(tickets))}
+  {const admitted = $derived(valid.filter(({ inside_since, left_at }) => inside_since ?? left_at).length)}
+  {const amount = $derived(tickets.reduce((total, ticket) => total + priceOf(order, ticket), 0))}
   <tr data-evening={showtime}>
     {@render tick(tickets, performanceOf(tickets[0]))}
     <th scope="row" colspan="3" style:--depth={0}>
@@ -208,7 +208,7 @@
       <span class="small dim holder"><Exact text={placesIn([placesOf(tickets)], 2)} /></span>
     </th>
     <td>
-      {#if valid.length}<span class:dim={!admitted}>
+      {#if valid.length}<span class={{ dim: !admitted }}>
           {t('order.admitted.of', { admitted, n: valid.length })}
         </span>{/if}
       {#if valid.length < tickets.length}<span class="tag">
@@ -233,8 +233,8 @@
       <tr>
         {@render tick(order.tickets, t('order.select_all'))}
         <th scope="col">{t(!hasSeats ? 'order.tickets' : isSeason ? 'order.evening' : 'order.seats')}</th>
-        <th scope="col"><span class:vh={isSeason && !unfolded.size}>{t('order.band')}</span></th>
-        <th scope="col"><span class:vh={isSeason && !unfolded.size}>{t('order.type')}</span></th>
+        <th scope="col"><span class={{ vh: isSeason && !unfolded.size }}>{t('order.band')}</span></th>
+        <th scope="col"><span class={{ vh: isSeason && !unfolded.size }}>{t('order.type')}</span></th>
         <th scope="col">{t('order.admission')}</th>
         <th scope="col" class="n">{t('order.price')}</th>
       </tr>

@@ -18,7 +18,7 @@
 </script>
 
 {#if order.exchange_payment?.state === 'pending'}
-  {@const { id, payment } = order.exchange_payment}
+  {const { id, payment } = $derived(order.exchange_payment)}
   <div class="note warn row">
     <span><Filled text={t('order.exchange.pending')} amount={money(payment.amount)} /></span>
     {#if may('sell')}<button class="button push" type="button" onclick={() => (isAsking = true)}>

@@ -17,7 +17,7 @@
 
 {#each WAYS.filter((way) => way !== 'deducted' || !hidesDeducted) as way (way)}
   {#if returned?.[way].amount}
-    {@const text = t(way === 'to_card' && isDisputed ? 'owed.goes.to_card.disputed' : `owed.goes.${way}`)}
+    {const text = $derived(t(way === 'to_card' && isDisputed ? 'owed.goes.to_card.disputed' : `owed.goes.${way}`))}
     <p data-returned={way}><Filled {text} amount={isStale ? '–' : money(returned[way])} /></p>
   {/if}
 {/each}

@@ -133,7 +133,7 @@
     <strong>{change.parts.map(({ reason }) => reason || t('house.no.reason')).join(', ')}</strong>
   </p>
   {#if !change.release}
-    {@const [before, after] = t('blocking.hours').split('{hours}')}
+    {const [before, after] = $derived(t('blocking.hours').split('{hours}'))}
     <div>
       <label class="row">
         {before}
@@ -155,8 +155,10 @@
   {#if may('manage')}<ShowtimeScopePicker {current} sameVenue onchange={(now) => (chosen = now)} />{/if}
   {#if !chosen.length}<p class="dim">{t('scope.none')}</p>{/if}
   {#if preview}
-    {@const effects = preview}
-    {@const rows = chosen.map((one) => ({ one, n: changesIn(at(effects, one)), notes: skipped(at(effects, one)) }))}
+    {const effects = $derived(preview)}
+    {const rows = $derived(
+      chosen.map((one) => ({ one, n: changesIn(at(effects, one)), notes: skipped(at(effects, one)) })),
+    )}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="table-scroll" role="group" aria-label={t('blocking.preview')} tabindex="0">
       <table class="list-table">

@@ -75,7 +75,7 @@
 >
   {@render children()}
   {#if drag}
-    {@const { from, to } = drag}
+    {const { from, to } = $derived(drag)}
     <i
       style:left="{Math.min(from.x, to.x)}px"
       style:top="{Math.min(from.y, to.y)}px"

@@ -34,10 +34,10 @@
   </header>
   <section>
     {#each receipt.lines as line, n (n)}
-      {@const isExtra = line.extra}
-      {@const isMembership = isExtra && !line.title}
-      {@const item = isMembership ? t('receipts.membership', { name: line.kind }) : line.kind}
-      {@const name = line.fee ? t('receipts.fees') : isExtra ? item : line.title}
+      {const isExtra = $derived(line.extra)}
+      {const isMembership = $derived(isExtra && !line.title)}
+      {const item = $derived(isMembership ? t('receipts.membership', { name: line.kind }) : line.kind)}
+      {const name = $derived(line.fee ? t('receipts.fees') : isExtra ? item : line.title)}
       <div>
         {@render row(`${Math.abs(line.quantity)} × ${name}`, amount(line.gross))}
         <div class="detail">
@@ -65,8 +65,8 @@
     <strong>{@render row(t('receipts.total'), amount(receipt.total))}</strong>
     {#if receipt.rounding}{@render row(t('receipts.rounding'), amount(receipt.rounding))}{/if}
     {#each receipt.tenders as tender, n (n)}
-      {@const isDeducted = tender.method === 'invoice' && tender.amount < 0}
-      {@const name = isDeducted ? t('receipts.deducted') : `${methodName(tender.method)} ${tender.reference}`}
+      {const isDeducted = $derived(tender.method === 'invoice' && tender.amount < 0)}
+      {const name = $derived(isDeducted ? t('receipts.deducted') : `${methodName(tender.method)} ${tender.reference}`)}
       {@render row(name, amount(tender.amount))}
     {/each}
     {#if isOnInvoice}<div>{t('receipts.on_invoice')}</div>{/if}

@@ -55,7 +55,7 @@
           </th>
           <td class="whole"><Exact text={dateTime(item.at, zone)} />{item.by_name ? `, ${item.by_name}` : ''}</td>
           <td class="whole">{item.unusual.map((why) => t(`unusual.short.${why}`)).join(', ')}</td>
-          <td class="whole reason" class:dim={!item.reason}>{item.reason || t('unusual.no_reason')}</td>
+          <td class={['whole reason', { dim: !item.reason }]}>{item.reason || t('unusual.no_reason')}</td>
           <td class="n"><Exact text={money(item.amount)} /></td>
         </tr>
       {/snippet}

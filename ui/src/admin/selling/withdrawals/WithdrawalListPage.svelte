@@ -91,8 +91,7 @@
                 </button>
               {:else if refundable(notice)}
                 <button
-                  class="button"
-                  class:main={notice.refund_due}
+                  class={['button', { main: notice.refund_due }]}
                   type="button"
                   onclick={() => work.do(() => ask(notice))}
                 >
@@ -105,7 +104,7 @@
                 </button>
               {/if}
               {#if notice.state !== 'carried_out'}
-                {@const next = notice.state === 'open' ? 'closed' : 'open'}
+                {const next = $derived(notice.state === 'open' ? 'closed' : 'open')}
                 <button class="button" type="button" onclick={() => work.do(() => change(notice, { state: next }))}>
                   {t(next === 'closed' ? 'notices.close' : 'notices.undo')}
                 </button>
@@ -139,14 +138,14 @@
     onno={() => (isDiscarding = false)}
   />
 {:else if matching}
-  {@const notice = matching}
+  {const notice = $derived(matching)}
   <WithdrawalMatchDialog
     {notice}
     match={(order, headers) => change(notice, { order }, headers)}
     onno={() => (matching = undefined)}
   />
 {:else if asks && sum}
-  {@const notice = asks}
+  {const notice = $derived(asks)}
   <ActionDialog
     title={t(`notices.refund.${partOf(notice)}`)}
     does={t('notices.refund')}
@@ -163,7 +162,7 @@
     <p>{t('notices.refund.sure')}</p>
   </ActionDialog>
 {:else if asks}
-  {@const notice = asks}
+  {const notice = $derived(asks)}
   <ActionDialog
     title={t(`notices.sure.${notice.kind}`)}
     does={t('notices.carry_out')}

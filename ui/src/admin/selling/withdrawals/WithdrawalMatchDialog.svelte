@@ -38,7 +38,7 @@
   <Field label={t('notices.match.reference')} verbatim maxlength={200} bind:value={reference} />
   <p role="status">
     {#if order}
-      {@const { booking_reference, buyer, total } = order}
+      {const { booking_reference, buyer, total } = $derived(order)}
       <Exact text={[booking_reference, buyer.name, buyer.email, money(total)].filter(Boolean).join(' · ')} />
     {:else if search.current}{t('notices.match.none')}{/if}
   </p>

@@ -7,8 +7,8 @@
 </script>
 
 {#if archive.gap}
-  {@const { orders, from, to } = archive.gap}
-  {@const dates = dateOnly(from) === dateOnly(to) ? dateOnly(from) : `${dateOnly(from)} – ${dateOnly(to)}`}
+  {const { orders, from, to } = $derived(archive.gap)}
+  {const dates = $derived(dateOnly(from) === dateOnly(to) ? dateOnly(from) : `${dateOnly(from)} – ${dateOnly(to)}`)}
   <p class="note small" data-archive-gap><Filled text={t('archive.gap', { n: orders })} {dates} /></p>
 {/if}
 

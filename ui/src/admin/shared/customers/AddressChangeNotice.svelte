@@ -8,7 +8,7 @@
   const lost = $derived(emailsExcept(before, now));
 </script>
 
-<div aria-live="polite" class:vh={!lost.length}>
+<div aria-live="polite" class={{ vh: !lost.length }}>
   {#if lost.length}
     <p class="small">
       {t('links.moved', { email: list(lost) })}

@@ -84,7 +84,7 @@
 </script>
 
 {#snippet move(field: keyof Addresses)}
-  {@const names = list(sharing.followers(field).map(customerName))}
+  {const names = $derived(list(sharing.followers(field).map(customerName)))}
   <FollowUpCheckbox
     label={names && t('cus.household.move', { names })}
     more={t('cus.household.move.more')}
@@ -155,7 +155,7 @@
       <div class="note warn" role="alert">
         <p>{t('cus.stale')}</p>
         {#each changedFields(before, latest) as field (field)}
-          {@const value = latest[field]}
+          {const value = $derived(latest[field])}
           <p><strong>{t(`cus.field.${field}`)}:</strong> {value === true ? t('yes') : value || '–'}</p>
         {/each}
       </div>

@@ -29,7 +29,7 @@
 </script>
 
 {#if caller.email === email && !caller.customer}
-  <fieldset class="note warn" tabindex="-1" data-who use:focus>
+  <fieldset class="note warn" tabindex="-1" data-who {@attach focus}>
     <legend class="vh">{t('cus.who')}</legend>
     <p role="alert">
       <strong>{t('cus.who')}</strong><br />

@@ -117,7 +117,7 @@
     onblur={close}
   />
   {#if found.length}
-    <div {id} role="listbox" aria-label={t('cus.suggestions')} use:reveal>
+    <div {id} role="listbox" aria-label={t('cus.suggestions')} {@attach reveal}>
       {#each found as one, nth (one.id)}
         <button
           id="{id}-{nth}"

@@ -5,7 +5,7 @@
   let { label, more, checked = $bindable() }: Props = $props();
 </script>
 
-<div aria-live="polite" class:vh={!label}>
+<div aria-live="polite" class={{ vh: !label }}>
   {#if label}
     <label class="note check">
       <input type="checkbox" bind:checked />

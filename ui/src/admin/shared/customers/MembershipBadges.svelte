@@ -7,7 +7,7 @@
 </script>
 
 {#each customer.memberships ?? [] as { scheme, name, visits_left: n } (scheme)}
-  <span class="tag" class:ok={n !== 0} data-member>
+  <span class={['tag', { ok: n !== 0 }]} data-member>
     {name}{typeof n === 'number' ? `: ${t('cus.visits_left', { n })}` : ''}
   </span>
 {/each}

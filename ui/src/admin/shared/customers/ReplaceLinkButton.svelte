@@ -39,7 +39,7 @@
 </script>
 
 <button class="button quiet" type="button" onclick={ask}>{t(`links.${amount}.replace`)}…</button>
-<span class="small" role="status" class:vh={!isDone}>{isDone ? t(`links.${amount}.done`) : ''}</span>
+<span class={['small', { vh: !isDone }]} role="status">{isDone ? t(`links.${amount}.done`) : ''}</span>
 {#if isAsking}
   <ActionDialog
     title={t(`links.${of}.sure`)}

@@ -21,16 +21,16 @@
   <div role="group" aria-label={performance.name || t('sell.extras')}>
     {#if performance.name}<h3>{performance.name}</h3>{/if}
     {#each performance.extras as extra (extra.id)}
-      {@const most = mostOf(performance, extra)}
-      {@const rows = rowsOf(performance.id, extra)}
-      {@const isFull = rows.reduce((n, row) => n + countOf(keyOf(row)), 0) >= most}
+      {const most = $derived(mostOf(performance, extra))}
+      {const rows = $derived(rowsOf(performance.id, extra))}
+      {const isFull = $derived(rows.reduce((n, row) => n + countOf(keyOf(row)), 0) >= most)}
       {#each rows as row (row.variant)}
-        {@const key = keyOf(row)}
-        {@const isWrong = wrong.includes(key)}
+        {const key = $derived(keyOf(row))}
+        {const isWrong = $derived(wrong.includes(key))}
         <div class="extra">
           <div class="what">
             <label for="{id}-{key}">{row.name}</label>
-            <div class="small" class:dim={!isWrong} class:bad={isWrong} id="{id}-{key}-note">
+            <div class={['small', { dim: !isWrong, bad: isWrong }]} id="{id}-{key}-note">
               <Exact text={money({ amount: row.price, currency })} />
               {#if extra.left === 0}· {t('sell.sold_out')}
               {:else if isWrong}· {t('sell.most', { n: most })}
@@ -74,7 +74,7 @@
   </div>
 {/each}
 {#each offer.schemes ?? [] as scheme (scheme.id)}
-  {@const until = offer.badges?.find((badge) => badge.scheme === scheme.id)?.valid_until}
+  {const until = $derived(offer.badges?.find((badge) => badge.scheme === scheme.id)?.valid_until)}
   <div class="scheme" role="group" aria-label={scheme.name}>
     <div class="what">
       {scheme.name}

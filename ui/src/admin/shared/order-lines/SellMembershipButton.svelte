@@ -17,13 +17,13 @@
   </button>
 {/each}
 {#if currency}
-  {@const offer = {
+  {const offer = $derived({
     currency,
     performances: [],
     funds: [],
     schemes: schemes.filter(({ price }) => price?.currency === currency),
     hasGift: false,
-  }}
+  })}
   <OrderLineSellDialog
     {offer}
     {customer}

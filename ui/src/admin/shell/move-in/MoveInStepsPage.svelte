@@ -18,7 +18,7 @@
   {#snippet children(steps)}
     <ol class="plain stack">
       {#each STEPS as step, at (step)}
-        {@const { n, blocked } = steps[step]}
+        {const { n, blocked } = $derived(steps[step])}
         <li class="slip stack" data-step={step}>
           <div class="row">
             <h2>{at + 1}. {t(`lists.${step}`)}</h2>

@@ -69,7 +69,7 @@
 </Head>
 <div class="groups">
   {#each [...GROUPS, 'unused'] as const as group (group)}
-    {@const settings = found.filter((setting) => setting.group === group)}
+    {const settings = $derived(found.filter((setting) => setting.group === group))}
     {#if settings.length}
       <section class="card">
         <header><h2>{t(`settings.group.${group}`)}</h2></header>

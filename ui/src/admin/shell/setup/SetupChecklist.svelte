@@ -47,8 +47,8 @@
     </header>
     <ol class="plain todo">
       {#each steps as { name, state, text, links = [], needsConfiguration, maySkip }, nth (name)}
-        <li class={state} class:later={isSelling && name !== next.name} data-step={name} data-state={state}>
-          <span class="sign" class:ok={state === 'done'} aria-hidden="true">{state === 'done' ? '✓' : nth + 1}</span>
+        <li class={[state, { later: isSelling && name !== next.name }]} data-step={name} data-state={state}>
+          <span class={['sign', { ok: state === 'done' }]} aria-hidden="true">{state === 'done' ? '✓' : nth + 1}</span>
           <div class="what">
             <b>{t(`live.${name}`)}</b>
             {#if state === 'done'}<span class="vh">{t('live.done')}</span>{/if}
@@ -64,7 +64,7 @@
             {/if}
           </div>
           {#each links as { href, label }, place (href)}
-            <a class="button" class:main={name === next.name && !place} {href}>{t(label)}</a>
+            <a class={['button', { main: name === next.name && !place }]} {href}>{t(label)}</a>
           {/each}
           {#if maySkip}
             <button class="button quiet" type="button" onclick={() => skipStep(name)}>{t('live.skip')}</button>

@@ -44,7 +44,7 @@
           </div>
         {/snippet}
         {#snippet findings(run)}
-          {@const lapsed = run.rows.filter(({ member }) => member.valid_until < today).length}
+          {const lapsed = $derived(run.rows.filter(({ member }) => member.valid_until < today).length)}
           {#if run.unnumbered}<p class="note warn">{t('mem.import.unnumbered', { n: run.unnumbered })}</p>{/if}
           {#if lapsed}<p class="note warn">{t('mem.import.lapsed', { n: lapsed })}</p>{/if}
         {/snippet}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { problemOf } from '$lib/api/problem';
+  import { withChecked } from '$admin/kit/checked';
   import { playing } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { t } from 'texts:admin-memberships';
@@ -25,7 +26,13 @@
   <strong id="hidden-types">{t('mem.types')}</strong>
   {#await read() then types}
     {#each types as [id, name] (id)}
-      <label class="check"><input type="checkbox" value={id} bind:group={chosen} />{name}</label>
+      <label class="check">
+        <input
+          type="checkbox"
+          value={id}
+          bind:checked={() => chosen.includes(id), (on) => (chosen = withChecked(types.keys(), chosen, id, on))}
+        />{name}
+      </label>
     {/each}
     <p class="small dim">{t(types.size ? 'mem.types.hint' : 'mem.types.none')}</p>
   {:catch error}<Refusal problem={problemOf(error)} />{/await}

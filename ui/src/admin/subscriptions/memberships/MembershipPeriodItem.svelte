@@ -61,7 +61,7 @@
 <div class="period" data-membership={is}>
   <div class="row">
     <strong>{membership.scheme_name}</strong>
-    <span class="tag" class:ok={is === 'active'} class:warn={is === 'pending'}>{t(`mem.state.${is}`)}</span>
+    <span class={['tag', { ok: is === 'active', warn: is === 'pending' }]}>{t(`mem.state.${is}`)}</span>
     {#if isRunning && membership.cancelled && until}
       <span class="tag warn"><Filled text={t('mem.cancelled')} day={calendarDay(until)} /></span>
     {/if}
@@ -94,7 +94,7 @@
       {/if}
       {#if isRunning || is === 'lapsed'}{@render action('mem.day', () => ([asks, day] = ['day', until ?? '']))}{/if}
       {#if isRunning && !membership.renewed}
-        {@const { cancelled } = membership}
+        {const { cancelled } = $derived(membership)}
         {@render action(cancelled ? 'mem.cancel.undo' : 'mem.cancel', () =>
           work.do(() => change({ cancelled: !cancelled })),
         )}

@@ -89,7 +89,7 @@
 {:else if work.problem}<Refusal problem={work.problem} />{/if}
 <Loaded of={saved} />
 {#if draft}
-  {@const { currency, discount, excluded } = draft}
+  {const { currency, discount, excluded } = $derived(draft)}
   <form class="cols" id="scheme" novalidate bind:this={form} onsubmit={save}>
     <div class="stack">
       <div class="slip stack">

@@ -25,7 +25,7 @@
           <a href="/admin/house/{one.showtime}">{one.title}</a><br />
           <span class="small dim"><Exact text={startOf(one)} />{one.other_venue ? ` · ${one.venue_name}` : ''}</span>
         </div>
-        {#if one.status !== 'included'}<span class="tag push" class:warn={one.status !== 'past'}>
+        {#if one.status !== 'included'}<span class={['tag push', { warn: one.status !== 'past' }]}>
             {t(`subs.date.${one.status}`)}
           </span>{/if}
       </li>

@@ -62,7 +62,7 @@
     {#if work.problem}<div class="in"><Refusal problem={work.problem} /></div>{/if}
     <ul class="plain todo">
       {#each showsAll ? tickets : tickets.slice(0, SHOWN) as ticket (ticket.id)}
-        {@const { id, evenings, exchanges } = ticket}
+        {const { id, evenings, exchanges } = $derived(ticket)}
         <li data-season-ticket={id}>
           <div class="what" id="season-{id}">
             <a href="/admin/subscription/{ticket.package}"><strong>{ticket.package_name}</strong></a>
@@ -81,7 +81,7 @@
             </div>
           </div>
           {#if may('sell') && ticket.state !== 'pending'}
-            {@const next = ticket.state === 'ended' ? 'active' : 'ended'}
+            {const next = $derived(ticket.state === 'ended' ? 'active' : 'ended')}
             <div class="row">
               <button class="button" type="button" aria-describedby="season-{id}" onclick={() => print(ticket)}>
                 {t('subs.print')}
@@ -131,8 +131,8 @@
   </section>
 {/if}
 {#if asks}
-  {@const question = asks}
-  {@const { kind, ticket } = question}
+  {const question = $derived(asks)}
+  {const { kind, ticket } = $derived(question)}
   <ActionDialog
     title={t(`subs.sure.${kind}`)}
     does={t(`subs.do.${kind}`)}

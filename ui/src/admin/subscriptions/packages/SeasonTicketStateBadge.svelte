@@ -6,4 +6,4 @@
   let { state }: { state: SeasonTicket['state'] } = $props();
 </script>
 
-<span class="tag" class:ok={state === 'active'} class:warn={state === 'pending'}>{t(`subs.ticket.${state}`)}</span>
+<span class={['tag', { ok: state === 'active', warn: state === 'pending' }]}>{t(`subs.ticket.${state}`)}</span>

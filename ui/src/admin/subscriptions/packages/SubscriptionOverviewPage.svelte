@@ -84,8 +84,8 @@
 </script>
 
 {#if subscription && tickets && (house || live.problem)}
-  {@const { name, dates, prices, problem, on_sale_from: from, on_sale_until: until } = subscription}
-  {@const isOnSale = subscription.state === 'on_sale'}
+  {const { name, dates, prices, problem, on_sale_from: from, on_sale_until: until } = $derived(subscription)}
+  {const isOnSale = $derived(subscription.state === 'on_sale')}
   <Head title={name} back={may('manage') ? parent : undefined} state={subscription.state}>
     {#snippet sub()}<SubscriptionSaleBadge {subscription} /> <Exact text={spanOf(dates)} />{/snippet}
     {#if may('manage')}
@@ -99,8 +99,7 @@
           {t('subs.carry_over')}
         </a>{/if}
       <button
-        class="button"
-        class:main={!isOnSale}
+        class={['button', { main: !isOnSale }]}
         type="button"
         onclick={() => (asks = isOnSale ? 'closed' : 'on_sale')}
       >

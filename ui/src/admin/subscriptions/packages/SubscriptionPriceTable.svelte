@@ -39,14 +39,16 @@
       key={({ key }) => key}
     >
       {#snippet row(line)}
-        {@const text = form.prices[line.key] ?? ''}
-        {@const name = priceName({
-          tier_name: line.band.name,
-          ticket_type_name: line.name || (line.isOwn ? '…' : ''),
-        })}
-        {@const known = preview?.prices.find(({ tier, ticket_type }) => keyOf(tier, ticket_type) === line.key)}
-        {@const single = known?.single_price.amount ?? singleSum(dates, line)}
-        {@const saving = known && known.single_price.amount - known.current_price.amount}
+        {const text = $derived(form.prices[line.key] ?? '')}
+        {const name = $derived(
+          priceName({
+            tier_name: line.band.name,
+            ticket_type_name: line.name || (line.isOwn ? '…' : ''),
+          }),
+        )}
+        {const known = $derived(preview?.prices.find(({ tier, ticket_type }) => keyOf(tier, ticket_type) === line.key))}
+        {const single = $derived(known?.single_price.amount ?? singleSum(dates, line))}
+        {const saving = $derived(known && known.single_price.amount - known.current_price.amount)}
         <tr data-price>
           <th scope="row" class="whole">{name}</th>
           <td class="n">

@@ -9,7 +9,7 @@
 
 <nav class="tabs sections" aria-label={t('subs.views')}>
   {#each TABS.filter((tab) => tab !== 'import' || may('manage')) as tab (tab)}
-    {@const query = tab === 'tickets' ? '' : `?view=${tab}`}
+    {const query = $derived(tab === 'tickets' ? '' : `?view=${tab}`)}
     <a href="/admin/subscription/{id}{query}" aria-current={tab === current ? 'page' : undefined}>
       {t(`subs.${tab}`)}
     </a>

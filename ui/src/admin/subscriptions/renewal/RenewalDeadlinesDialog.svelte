@@ -82,9 +82,9 @@
   {onno}
 >
   {#if saved.paused}
-    {@const isUnsure = !!search.value && !!logGapOf(search.value)}
+    {const isUnsure = $derived(!!search.value && !!logGapOf(search.value))}
     {#if search.value?.open}<p class="note warn">{t('renew.on_hold.sales', { n: search.value.open })}</p>{/if}
-    <p class="note" class:warn={isUnsure}>
+    <p class={['note', { warn: isUnsure }]}>
       {#if isUnsure}<strong>{t('renew.on_hold.unsure')}</strong>{/if}
       {t('renew.on_hold.later')}
     </p>

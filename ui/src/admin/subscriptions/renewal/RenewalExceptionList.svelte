@@ -100,7 +100,7 @@
     {/each}
     {@render rest(cancelling, 'cancelling')}
     {#each owing.slice(0, SHOWN) as right (right.id)}
-      {@const id = `${right.id}-arrears`}
+      {const id = $derived(`${right.id}-arrears`)}
       <li>
         {@render what(id, 'warn', `${right.name}, ${seatsOf(right)}`, arrearsOf(right))}
         {#if may('sell')}{@render action(id, t('renew.resolve'), () => onopen(right))}{/if}
@@ -109,7 +109,7 @@
     {@render rest(owing, 'arrears')}
     {#each unsold.slice(0, SHOWN) as right (right.id)}
       {#each right.unsold ?? [] as date (date.showtime)}
-        {@const id = `${right.id}-${date.showtime}`}
+        {const id = $derived(`${right.id}-${date.showtime}`)}
         <li>
           {@render what(id, 'warn', right.name, unsoldIn(date))}
           <a class="button" href="/admin/house/{date.showtime}" aria-describedby="exception-{id}">

@@ -78,7 +78,7 @@
 
 <Head title={subscription.name} {back} state={phase}>
   {#snippet sub()}
-    {#if hasSubscribers && !settled}<span class="tag" class:ok={!isPreparing}>{t(`renew.phase.${phase}`)}</span>{/if}
+    {#if hasSubscribers && !settled}<span class={['tag', { ok: !isPreparing }]}>{t(`renew.phase.${phase}`)}</span>{/if}
     {#if follows}<a href="/admin/subscription/{follows.id}">{t('renew.follows', { name: follows.name })}</a>{/if}
   {/snippet}
   {#if may('manage') && hasSubscribers}
@@ -86,8 +86,7 @@
   {/if}
   {#if may('manage') && ((hasSubscribers && !settled) || renewal.paused)}
     <button
-      class="button"
-      class:main={isPreparing || renewal.paused}
+      class={['button', { main: isPreparing || renewal.paused }]}
       type="button"
       disabled={!!progress}
       onclick={() => (asks = 'deadlines')}
@@ -124,8 +123,8 @@
     {#if settled && may('manage')}<a href={renewalLink(id, 'next')}>{t('renew.next')}</a>{/if}
   </p>
 {:else if hasSubscribers}
-  {@const { renewing, all: seats, share } = rateOf(rights)}
-  {@const [undecided, ended] = [countOf(renewal, 'undecided'), countOf(renewal, 'ended')]}
+  {const { renewing, all: seats, share } = $derived(rateOf(rights))}
+  {const [undecided, ended] = $derived([countOf(renewal, 'undecided'), countOf(renewal, 'ended')])}
   {#if isPreparing && !progress}<p class="note">{t('renew.preparing')}</p>{/if}
   <RenewalTimeline {renewal} {zone} />
   <dl class="figures">
@@ -197,13 +196,13 @@
       />
     {/if}
     {#if hasSwaps}
-      {@const moving = countOf(renewal, 'moving').rights}
+      {const moving = $derived(countOf(renewal, 'moving').rights)}
       <section class="slip">
         <h2>{t('renew.step.swap_round')}</h2>
         <p>
           {t(moving ? 'renew.swaps.asked' : 'renew.swaps.asked.none', { n: moving })}
         </p>
-        {#if may('manage')}<a class="button" class:main={phase === 'swap_round'} href={renewalLink(id, 'swaps')}>
+        {#if may('manage')}<a class={['button', { main: phase === 'swap_round' }]} href={renewalLink(id, 'swaps')}>
             {t('renew.swaps.preview')}
           </a>{/if}
       </section>
@@ -262,7 +261,7 @@
     onrefused={live.reload}
     onno={() => (asks = undefined)}
   >
-    {@const released = paidElsewhere ? countOf(renewal, 'undecided').rights : all.rights}
+    {const released = $derived(paidElsewhere ? countOf(renewal, 'undecided').rights : all.rights)}
     <p>{paidElsewhere && !released ? t('renew.discard.none') : t('renew.discard.more', { n: released })}</p>
     {#if paidElsewhere}<p>{t('renew.discard.paid')}</p>{/if}
   </ActionDialog>

@@ -22,7 +22,7 @@
 
 <ol class="plain slip" aria-label={t('renew.steps')}>
   {#each stepsOf(renewal, now()) as step (step.phase)}
-    {@const when = step.until ?? step.from}
+    {const when = $derived(step.until ?? step.from)}
     <li data-status={step.status} aria-current={step.status === 'now' ? 'step' : undefined}>
       <strong>{t(`renew.step.${step.phase}`)}</strong>
       <span class={step.status === 'now' ? 'tag on' : 'vh'}>{statusOf(step)}</span>

@@ -65,7 +65,7 @@
           </select>
         </label>
       {:else}<p>{t('renew.next.none')}</p>{/if}
-      <a class="button" class:main={!later.length} href="/admin/subscriptions/new?after={from}">
+      <a class={['button', { main: !later.length }]} href="/admin/subscriptions/new?after={from}">
         {t('renew.next.create')}
       </a>
     </div>
@@ -78,9 +78,9 @@
       <p class="note good">{t('renew.next.done')}</p>
       <a class="button main" href={renewalLink(chosen.id)}>{t('renew.go')}</a>
     {:else if chosen && rolled.current}
-      {@const [outcome, renewal] = rolled.current}
-      {@const n = KINDS.reduce((sum, kind) => sum + outcome[kind], 0)}
-      {@const hasSome = everybody(renewal).rights > 0}
+      {const [outcome, renewal] = $derived(rolled.current)}
+      {const n = $derived(KINDS.reduce((sum, kind) => sum + outcome[kind], 0))}
+      {const hasSome = $derived(everybody(renewal).rights > 0)}
       <h2>{t('renew.preview')}</h2>
       <dl class="figures">
         {#each KINDS as kind (kind)}
@@ -96,7 +96,7 @@
       <RolloverLeftOutList {outcome} />
       {#if hasSome}<p class="note">{t('renew.next.some')}</p>{/if}
       {#if n || hasSome}
-        <p class="note" class:warn={renewal.phase !== 'preparing'}>
+        <p class={['note', { warn: renewal.phase !== 'preparing' }]}>
           {t(renewal.phase === 'preparing' ? 'renew.next.quiet' : 'renew.invited_at_once')}
         </p>
         {#if work.problem}<Refusal problem={work.problem} />{/if}

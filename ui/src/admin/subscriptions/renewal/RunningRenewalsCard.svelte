@@ -23,9 +23,9 @@
     <header><h2>{t('renew.running')}</h2></header>
     <ul class="plain todo">
       {#each running as renewal (renewal.package)}
-        {@const { answer_by, swaps_until, untold } = renewal}
-        {@const all = countOf(renewal, 'undecided', 'moving', 'kept', 'paused', 'ended').rights}
-        {@const moving = countOf(renewal, 'moving').rights}
+        {const { answer_by, swaps_until, untold } = $derived(renewal)}
+        {const all = $derived(countOf(renewal, 'undecided', 'moving', 'kept', 'paused', 'ended').rights)}
+        {const moving = $derived(countOf(renewal, 'moving').rights)}
         <li>
           <div>
             <a href={renewalLink(renewal.package)}><strong>{renewal.name}</strong></a>

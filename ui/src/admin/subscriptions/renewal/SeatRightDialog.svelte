@@ -181,7 +181,7 @@
         </a>{/if}
       <button class="button push" type="button" onclick={() => sheet.close()}>{t('renew.close')}</button>
     </div>
-    <p role="status" class:vh={!said}>{said}</p>
+    <p role="status" class={{ vh: !said }}>{said}</p>
   </div>
 </dialog>
 {#if asks === 'seats'}<SeatRightReseatDialog {right} {renewal} ondone={changed} onno={back} />
@@ -199,7 +199,7 @@
       onno={back}
     />{/if}
 {:else if asks}
-  {@const question = asks}
+  {const question = $derived(asks)}
   <ActionDialog
     title={t(`renew.sure.${question}`, { name: right.name })}
     does={t(`renew.do.${question}`)}

@@ -8,11 +8,15 @@
 </script>
 
 <span
-  class="tag"
-  class:ok={state === 'kept'}
-  class:on={state === 'moving'}
-  class:warn={state === 'open' || state === 'ordered'}
-  class:bad={overdue || state === 'impossible'}
+  class={[
+    'tag',
+    {
+      ok: state === 'kept',
+      on: state === 'moving',
+      warn: state === 'open' || state === 'ordered',
+      bad: overdue || state === 'impossible',
+    },
+  ]}
   data-state={state}
 >
   {stateOf(right)}

@@ -46,17 +46,17 @@
 </script>
 
 <Head title={t('renew.step.swap_round')} back={{ href: renewalLink(live.id), name: subscription.name }}>
-  {#snippet sub()}{#if swaps}<span class="tag" class:ok={swaps.applied}>
+  {#snippet sub()}{#if swaps}<span class={['tag', { ok: swaps.applied }]}>
         {t(swaps.applied ? 'renew.swaps.applied' : 'renew.preview')}
       </span>{/if}{/snippet}
 </Head>
 {#if work.problem}<Refusal problem={work.problem} retry={load} />
 {:else if hasChanged}<p class="note warn" role="alert">{t('renew.swaps.changed')}</p>{/if}
 {#if swaps}
-  {@const { plan, applied, closed, to_collect, less } = swaps}
-  {@const round = numbered(swaps)}
-  {@const { groups, moves, stays, asked } = round}
-  {@const firsts = moves.filter(({ wish }) => wish === 1).length}
+  {const { plan, applied, closed, to_collect, less } = $derived(swaps)}
+  {const round = $derived(numbered(swaps))}
+  {const { groups, moves, stays, asked } = $derived(round)}
+  {const firsts = $derived(moves.filter(({ wish }) => wish === 1).length)}
   {#if asked}
     <p class="note" role="status">
       {applied ? t(closed ? 'renew.swaps.done' : 'renew.swaps.partly', { n: moves.length }) : t('renew.swaps.lead')}
@@ -126,7 +126,7 @@
                 {#each chain.moves as move (move.right)}
                   <tr data-move>
                     {@render who(move)}
-                    <td class="whole" class:gone={chain.failed}>
+                    <td class={['whole', { gone: chain.failed }]}>
                       <span class="dim"><Exact text={seatNames(move.from)} /></span><br />→
                       <strong><Exact text={seatNames(move.to)} /></strong>
                     </td>
@@ -174,7 +174,7 @@
       <p role="alert">{t('renew.swaps.unfinished')}</p>
       <button class="button main" type="button" onclick={load}>{t('renew.swaps.preview')}</button>
     {/if}
-    <a class="button push" class:main={applied && closed} href={renewalLink(live.id)}>{t('renew.back')}</a>
+    <a class={['button push', { main: applied && closed }]} href={renewalLink(live.id)}>{t('renew.back')}</a>
     {#if !applied && !isOver}
       <button class="button main" type="button" disabled={isEarly || work.busy} onclick={() => (asks = true)}>
         {moves.length ? t('renew.swaps.do', { n: moves.length }) : t('renew.swaps.end')}…

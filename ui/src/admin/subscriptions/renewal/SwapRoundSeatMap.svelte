@@ -45,24 +45,23 @@
   </marker>
   <SeatingPlanMarks mark="none" points={pointsOf(house, [...house.ids.keys()])} size={house.seat} />
   {#each round.moves as { right, to } (right)}
-    {@const points = pointsAt(to.filter(({ place }) => !vacated.has(place)))}
-    {#if points.length}<g class:faded={isFaded(right)}>{@render pill('free', points, house.seat)}</g>{/if}
+    {const points = $derived(pointsAt(to.filter(({ place }) => !vacated.has(place))))}
+    {#if points.length}<g class={{ faded: isFaded(right) }}>{@render pill('free', points, house.seat)}</g>{/if}
   {/each}
   {#each parties as { right, number, kind, seats } (number)}
-    {@const points = pointsAt(seats)}
+    {const points = $derived(pointsAt(seats))}
     {#if points.length}
-      {@const [x, y] = middleOf(points)}
-      <g class:faded={isFaded(right)}>
+      {const [x, y] = $derived(middleOf(points))}
+      <g class={{ faded: isFaded(right) }}>
         {@render pill(kind, points, house.seat)}
         <text class={kind} {x} {y} font-size={house.seat * 0.8}>{number}</text>
       </g>
     {/if}
   {/each}
   {#each round.moves as move (move.right)}
-    {@const [from, to] = [pointsAt(move.from), pointsAt(move.to)]}
+    {const [from, to] = $derived([pointsAt(move.from), pointsAt(move.to)])}
     {#if from.length && to.length}<path
-        class="arrow"
-        class:faded={isFaded(move.right)}
+        class={['arrow', { faded: isFaded(move.right) }]}
         d={arrowOf(middleOf(from), middleOf(to), house.seat * 0.8)}
         stroke-width={house.seat * 0.12}
         marker-end="url(#swap-arrow)"

@@ -19,13 +19,13 @@
     <header><h2>{t('renew.unusual')}</h2></header>
     <ul class="plain todo">
       {#each sorted.slice(0, most) as right, at (at)}
-        {@const kind = kindOf(right)}
+        {const kind = $derived(kindOf(right))}
         <li>
           <div class="what">
             <strong>{right.name}</strong> · <Exact text={seatsOf(right)} />
             {#each remarksOn(right) as remark (remark)}<div class="small dim">{remark}</div>{/each}
           </div>
-          <span class="tag" class:bad={kind === 'impossible'} class:warn={kind === 'moved'}>
+          <span class={['tag', { bad: kind === 'impossible', warn: kind === 'moved' }]}>
             {t(`renew.outcome.${kind}`)}
           </span>
         </li>

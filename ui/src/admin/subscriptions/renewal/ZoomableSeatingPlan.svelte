@@ -71,14 +71,14 @@
         font-size={Math.min(letterSize * 3, Math.max(letterSize, NAME_PX / view.scale))}
       >
         {#each shapes as shape, at (at)}
-          {@const [x, y] = middleOf(shape.points)}
+          {const [x, y] = $derived(middleOf(shape.points))}
           <path d={outlineOf(shape)} />
           <text {x} {y}>{shape.text || (shape === house.stage || isStage(shape) ? t('stage') : '')}</text>
         {/each}
         {#each sections as { index, short, head, rows } (index)}
           {#if sections.length > 1}<text class="strong" x={head[0]} y={head[1]}>{short}</text>{/if}
           {#each letterSize * view.scale < ROWS_FROM_PX ? [] : rows as { label, seats }, at (at)}
-            {@const [x, y] = rowStart(house, seats[0] ?? 0)}
+            {const [x, y] = $derived(rowStart(house, seats[0] ?? 0))}
             <text {x} {y} font-size={letterSize}>{label}</text>
           {/each}
         {/each}

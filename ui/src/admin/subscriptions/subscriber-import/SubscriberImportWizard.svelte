@@ -68,7 +68,7 @@
           </label>
         {/if}
         {#each targets as { id, name, renewal } (id)}
-          {@const seats = rows.flatMap(({ target, seat }) => (target === id && seat) || [])}
+          {const seats = $derived(rows.flatMap(({ target, seat }) => (target === id && seat) || []))}
           {#if renewal.phase !== 'preparing' && seats.some(({ paid }) => !paid)}
             <p class="note warn"><strong>{name}:</strong> {t('renew.invited_at_once')}</p>
           {/if}
@@ -79,7 +79,7 @@
       {/snippet}
       {#snippet findings(run)}
         {#each subscriptions as subscription (subscription.id)}
-          {@const booked = run.booked[subscription.id]}
+          {const booked = $derived(run.booked[subscription.id])}
           {#if booked?.amount}
             <p class="note" data-booked>
               <strong>{subscription.name}:</strong>
@@ -91,7 +91,7 @@
           {/if}
         {/each}
         {#if !run.mode.preview}
-          {@const [issuing, failed] = [run.seats('issuing'), run.seats('not_issued')]}
+          {const [issuing, failed] = $derived([run.seats('issuing'), run.seats('not_issued')])}
           {#if issuing}<p class="note">{t('renew.import.issuing', { n: issuing })}</p>{/if}
           {#if failed}<p class="note warn">{t('renew.import.not_issued', { n: failed })}</p>{/if}
         {/if}

@@ -83,9 +83,9 @@
       <HeldExtraList {line} {contents} {offers} {visits} />
     {/each}
     {#each dates as date, n (n)}
-      {@const { showtime, title, starts_at: at, zone, places } = date}
-      {@const rows = rowsOf(withDate(showtime), { chosen: chosenFor(showtime), tickets: places.length })}
-      {@const [once, own] = [rows.filter((row) => row.isForEvent), rows.filter((row) => !row.isForEvent)]}
+      {const { showtime, title, starts_at: at, zone, places } = $derived(date)}
+      {const rows = $derived(rowsOf(withDate(showtime), { chosen: chosenFor(showtime), tickets: places.length }))}
+      {const [once, own] = $derived([rows.filter((row) => row.isForEvent), rows.filter((row) => !row.isForEvent)])}
       {#if once.length}
         {#if visits.some(({ event }) => event !== date.event)}<h2>{title}</h2>{/if}
         <ExtraQuantityList rows={once} onstep={(choice, by) => step(date, choice, by)} />{/if}

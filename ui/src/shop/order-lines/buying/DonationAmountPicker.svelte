@@ -67,7 +67,7 @@
   {#if fund.amounts.length}
     <div class="chips">
       {#each fund.amounts as one, n (n)}
-        {@const isChosen = !isOther && amount === one}
+        {const isChosen = $derived(!isOther && amount === one)}
         <button class="chip" type="button" aria-pressed={isChosen} onclick={() => choose(isChosen ? 0 : one)}>
           <Exact text={money({ amount: one, currency }, true)} />
         </button>

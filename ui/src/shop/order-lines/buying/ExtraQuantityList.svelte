@@ -50,7 +50,7 @@
 
 <ul class="plain">
   {#each rows as row (row.key)}
-    {@const only = row.hasVariants ? undefined : row.choices[0]}
+    {const only = $derived(row.hasVariants ? undefined : row.choices[0])}
     <li data-extra={row.name}>
       <div class="choice">
         <div>
