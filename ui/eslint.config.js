@@ -1,17 +1,15 @@
 //! The recommended rules for JavaScript, TypeScript and Svelte, on all files that `.prettierignore` does not exempt.
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import js from '@eslint/js';
 import svelte from 'eslint-plugin-svelte';
 import { defineConfig, globalIgnores } from 'eslint/config';
 import globals from 'globals';
 import ts from 'typescript-eslint';
+import { exempt } from './build/exempt.mjs';
 import svelteConfig from './svelte.config.js';
 
 const root = import.meta.dirname;
-const exempt = readFileSync(join(root, '.prettierignore'), 'utf8')
-  .split('\n')
-  .filter((line) => line && !line.startsWith('#'));
 
 // A pattern, a folder or the path of a deleted file would exempt files that are created later.
 const isFile = (line) => line.startsWith('/') && statSync(join(root, line), { throwIfNoEntry: false })?.isFile();
