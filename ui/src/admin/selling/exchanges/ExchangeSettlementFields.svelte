@@ -91,7 +91,7 @@
         onused={() => tenders?.focus()}
       />{/if}
     {#key payment}<Tenders bind:this={tenders} {payment} isRestLarge={false} />{/key}
-    <p class="small"><TillNote till={settlement.till} {currency} /></p>
+    <p class="small"><TillNote till={settlement.till} {payment} {currency} /></p>
   {/if}
   <RefundReasonField justification={settlement.justification} isPayout />
 {:else}<p class="dim">{t(isAddition ? 'swap.add.hint' : 'swap.difference.hint')}</p>{/if}

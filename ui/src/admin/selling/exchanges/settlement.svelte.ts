@@ -117,8 +117,10 @@ export class Settlement {
 
   #take(body: Body, preview: Schemas['ExchangePreview']): void {
     const toPayOut = preview.returned?.to_pay_out.amount;
-    if (toPayOut && toPayOut !== this.#outgoing.terms.due().amount)
-      this.#outgoing.propose(usualPayout(this.order, toPayOut, !!preview.returned?.to_gift_vouchers.amount));
+    if (toPayOut && toPayOut !== this.#outgoing.terms.due().amount) {
+      const tickets = [...(body.tickets ?? []), ...(body.ticket_types ?? []).map(({ ticket }) => ticket)];
+      this.#outgoing.propose(usualPayout(this.order, toPayOut, !!preview.returned?.to_gift_vouchers.amount, tickets));
+    }
     this.preview = preview;
     // Credit that was chosen for a larger difference would now pay too much.
     if (this.#incoming.rest < 0) this.#incoming.parts = [];

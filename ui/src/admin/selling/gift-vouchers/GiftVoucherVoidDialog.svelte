@@ -89,6 +89,6 @@
   {/if}
   {#if how === 'payout'}
     <Tenders {payment} />
-    <p class="small"><TillNote {till} currency={gift.currency} /></p>
+    <p class="small"><TillNote {till} {payment} currency={gift.currency} /></p>
   {/if}
 </ActionDialog>

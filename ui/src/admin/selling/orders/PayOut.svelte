@@ -17,6 +17,7 @@
   import { Justification } from '$admin/selling/unusual-refunds/justification.svelte';
   import Reason from '$admin/selling/unusual-refunds/RefundReasonField.svelte';
   import { inMoney, isOtherMethod, usualPayout } from '$admin/shared/orders/owed';
+  import { refundedTickets } from '$admin/shared/orders/purchases';
   import { word } from 'texts:admin-orders';
 
   type Props = { order: Schemas['Order']; refund: Schemas['Refund']; ondone: (order: Schemas['Order']) => void; onno: () => void };
@@ -29,7 +30,7 @@
     previewed: () => (isOtherMethod(order, payment.tenders) ? ['other_method'] : []),
   });
   const hasFailed = $derived(refund.state === 'failed');
-  onMount(() => payment.propose(hasFailed ? [{ method: 'transfer', amount: due.amount }] : usualPayout(order, due.amount)));
+  onMount(() => payment.propose(hasFailed ? [{ method: 'transfer', amount: due.amount }] : usualPayout(order, due.amount, false, refundedTickets(order, refund))));
 
   const pay = () => work.do(async () => {
     const body = { refund: refund.id, tenders: payment.tenders, reason: justification.ifUnusual };
@@ -43,6 +44,6 @@
   <Tenders {payment} />
   {#if order.payer_iban && payment.way === 'transfer'}<p><Filled text={word('owed.payout.iban')} iban={order.payer_iban} /> <Copy text={order.payer_iban.replace(/\s/g, '')} label={shared('books.iban.copy')} /></p>{/if}
   <Reason {justification} isPayout />
-  <p class="small"><TillNote {till} currency={payment.currency} /></p>
+  <p class="small"><TillNote {till} {payment} currency={payment.currency} /></p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>

@@ -34,6 +34,6 @@
 <Confirm title={word('owed.record')} does={word('owed.record.do')} amount={money(payment.total)} busy={work.busy} ready={fits && !payment.missing} onyes={pay} {onno}>
   <label class="field"><span>{word('owed.record.amount')}</span><input inputmode="decimal" autocomplete="off" aria-invalid={!fits} bind:value={typed} /><span class={fits ? 'hint' : 'wrong'}><Filled text={word('owed.record.most')} amount={money(unpaid)} /></span></label>
   <Tenders {payment} />
-  <p class="small"><TillNote {till} currency={unpaid.currency} /></p>
+  <p class="small"><TillNote {till} {payment} currency={unpaid.currency} /></p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>

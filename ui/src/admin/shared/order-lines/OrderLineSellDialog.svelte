@@ -134,7 +134,7 @@
       </label>
     {/if}
     {#if obstacle}<p class="note warn" role="alert">{t(`sell.refused.${obstacle}`)}</p>{/if}
-    <p class="small"><TillNote {till} currency={offer.currency} /></p>
+    <p class="small"><TillNote {till} {payment} currency={offer.currency} /></p>
   {/if}
   {#if work.problem?.reason === 'name-differs'}
     <CustomerMatchPicker problem={work.problem} caller={donor} onpick={pick} onother={sellToOther} />

@@ -16,6 +16,23 @@ test('a failed refund is still owed', () => {
   expect(toPayOut(order({ refunds }))).toEqual(eur(700));
 });
 
+test('added tickets go back the way that they were paid', () => {
+  const tickets = ['a', 'b', 'c', 'd', 'e', 'f'].map((id) => ({ id, showtime: 'sho_1', tier: 'all' }));
+  const added = {
+    tickets,
+    items: [{ showtime: 'sho_1', places: [], areas: [{ tier: 'all', quantity: 6, price: eur(1_000) }] }],
+    exchanges: [{ id: 'more', tickets: [], new_tickets: ['c', 'd', 'e'] }, { id: 'swap', tickets: ['c'], new_tickets: ['f'] }],
+    payments: [{ kind: 'card', captured: eur(2_000) }, { kind: 'cash', captured: eur(3_000), exchange: 'more' }],
+  };
+  const [card, cash] = [(amount: number) => ({ method: 'card', amount }), (amount: number) => ({ method: 'cash', amount })];
+  expect(usualPayout(order(added), 1_000, false, ['e'])).toEqual([cash(1_000)]);
+  expect(usualPayout(order(added), 1_000, false, ['f'])).toEqual([cash(1_000)]);
+  expect(usualPayout(order(added), 1_000, false, ['a'])).toEqual([card(1_000)]);
+  expect(usualPayout(order(added), 2_000, false, ['e', 'a'])).toEqual([card(1_000), cash(1_000)]);
+  const refunds = [{ tickets: ['a', 'b'], paid_out: [cash(2_000)] }];
+  expect(usualPayout(order({ ...added, refunds }), 2_000, false, ['d', 'e'])).toEqual([card(1_000), cash(1_000)]);
+});
+
 test('money goes back the way it came, with cash last', () => {
   const mixed = paid(['cash', 1_000], ['card', 2_500], ['gift', 1_500]);
   expect(usualPayout(order(mixed), 5_000)).toEqual([{ method: 'gift', amount: 1_500, reference: 'REF' }, { method: 'card', amount: 2_500 }, { method: 'cash', amount: 1_000 }]);
