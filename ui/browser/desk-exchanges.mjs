@@ -79,7 +79,9 @@ export const deskExchanges = (demo) => ({
     const dialog = page.getByRole('dialog');
     await button(page, 'Add tickets…').click();
     await dialog.getByText('own seats show as sold: House 1 151–162').waitFor();
+    await dialog.getByText('House 1 151–162 · 1 × Adult · 11 × Child').waitFor();
     await dialog.getByText('To add to the amount due').waitFor();
+    await shows(dialog.locator('[data-way] strong'), 'Invoice');
     await shows(dialog.locator('[data-difference]'), '€20.00');
     await look(page, 'order-add');
     await button(dialog, 'Add tickets').click();

@@ -1,16 +1,17 @@
 <!-- The frame of every exchange: what changes on the left, the difference on the right, and one button. -->
 <script lang="ts">
-  import { onMount, type Snippet, untrack } from 'svelte';
+  import { onMount, type Snippet, tick, untrack } from 'svelte';
   import type { Schemas } from '$lib/api/client';
-  import { money } from '$lib/i18n/format';
+  import { list, money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
+  import Confirm from '$admin/kit/Confirm.svelte';
   import { textOf } from '$admin/kit/money/amounts';
   import { printer } from '$admin/shared/printing/printer.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import ExchangeSettlementFields from './ExchangeSettlementFields.svelte';
   import { type Change, type Exchanged, Settlement } from './settlement.svelte';
-  import { t } from 'texts:admin+admin-exchange';
+  import { t } from 'texts:admin+admin-exchange+admin-paying';
 
   type Props = {
     order: Schemas['Order'];
@@ -22,6 +23,8 @@
     isWide?: boolean;
     /** Whether tickets are only added. */
     isAddition?: boolean;
+    /** Whether the clerk has picked seats, which no field tells of. */
+    hasPicked?: boolean;
     children: Snippet;
     ondone: (exchanged: Exchanged) => void;
     onclose: () => void;
@@ -34,6 +37,7 @@
     warning,
     isWide,
     isAddition = false,
+    hasPicked = false,
     children,
     ondone,
     onclose,
@@ -46,6 +50,9 @@
   );
   let dialog: HTMLDialogElement;
   let prints = $state(printer().afterSale);
+  let isEdited = $state(false);
+  let isAsking = $state(false);
+  let askedFrom: Element | null = null;
   const { problem, isBusy, isCurrent, amount } = $derived(settlement);
   const isOverLimit = $derived(['too-many-for-buyer', 'too-many-places'].includes(problem?.code ?? ''));
   const words = $derived(isAddition ? 'swap.add' : 'swap');
@@ -56,6 +63,7 @@
       settlement.paysOutLater && settlement.preview?.returned?.to_pay_out.amount ? 'swap.do.later' : 'swap.do.return',
     );
   });
+  const ways = $derived([...new Set(settlement.payment?.tenders.map(({ method }) => t(`tender.${method}`)))]);
 
   onMount(() => {
     const isComplimentary = order.payments[0]?.kind === 'comp';
@@ -64,6 +72,25 @@
     dialog.showModal();
   });
 
+  function askToClose(event: Event): void {
+    if (!isBusy && !isEdited && !hasPicked && !settlement.payment?.parts.length) return;
+    event.preventDefault();
+    if (!isBusy) [askedFrom, isAsking] = [document.activeElement, true];
+  }
+  /** Browsers let a page refuse `cancel` only once in a row, but the key every time. */
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key === 'Escape' && !event.defaultPrevented && !isAsking) askToClose(event);
+  }
+  async function carryOn(): Promise<void> {
+    isAsking = false;
+    await tick();
+    if (askedFrom instanceof HTMLElement) askedFrom.focus();
+  }
+  async function discard(): Promise<void> {
+    await carryOn();
+    dialog.close();
+  }
+
   async function confirm(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const exchanged = await settlement.confirm();
@@ -71,11 +98,13 @@
   }
 </script>
 
+<svelte:window {onkeydown} />
 <dialog
   class={['sheet', { large: isWide }]}
   bind:this={dialog}
   aria-labelledby="exchange-title"
-  oncancel={(event) => isBusy && event.preventDefault()}
+  oncancel={askToClose}
+  oninput={() => (isEdited = true)}
   {onclose}
 >
   <div class="top">
@@ -100,6 +129,7 @@
       </label>
     {/if}
     <p class={warning ? 'note warn' : 'small dim'} role="status">{warning || t(`${words}.safe`)}</p>
+    {#if ways.length}<span class="way" data-way>{t('tender.how')}: <strong>{list(ways)}</strong></span>{/if}
     <button class="button" type="button" disabled={isBusy} onclick={() => dialog.close()}>{t('confirm.no')}</button>
     <button class="button main" form="exchange" disabled={!settlement.isReady}>
       <span>
@@ -108,6 +138,11 @@
     </button>
   </div>
 </dialog>
+{#if isAsking}
+  <Confirm title={t('swap.discard.sure')} does={t('swap.discard')} grave onyes={discard} onno={carryOn}>
+    <p>{t('swap.discard.more')}</p>
+  </Confirm>
+{/if}
 
 <style>
   dialog[open] {
@@ -137,6 +172,10 @@
     max-inline-size: none;
     margin: 0;
   }
+  .way {
+    flex-basis: 100%;
+    text-align: end;
+  }
   .alert {
     flex-basis: 100%;
   }
@@ -153,6 +192,9 @@
     padding: var(--s4);
   }
   @media (min-width: 62em) {
+    .way {
+      flex-basis: auto;
+    }
     .columns {
       display: grid;
       grid-template: minmax(0, 1fr) / minmax(0, 1fr) 20rem;

@@ -1,6 +1,6 @@
 <!-- The new places of an exchange: the proposed ones, or those picked on the seat map, with their ticket types. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import '$domain/seat-map/seats.css';
   import type { Schemas } from '$lib/api/client';
   import { cluster, minutes } from '$lib/api/clock';
@@ -11,6 +11,7 @@
   import SeatMap from '$domain/seat-map/SeatMap.svelte';
   import { withChecked } from '$admin/kit/checked';
   import { offersOf } from '$admin/shared/desk/basket';
+  import { isNearEnd, onActivity } from '$admin/shared/desk/hold-time';
   import { chosenAt } from '$admin/selling/desk/finding';
   import Held from '$admin/selling/desk/Held.svelte';
   import { GROUP_PLACES_MAX } from '$admin/kit/limits';
@@ -39,12 +40,19 @@
   const inArea = (area: string, type?: string) =>
     places.areas.filter((one) => one.area === area && (one.ticket_type ?? undefined) === type);
 
+  /** Whether the clerk has touched the page since the hold got its time. */
+  let isAttended = false;
+  onMount(() => onActivity(() => (isAttended = true)));
   $effect(() => {
     if (!hold) return;
-    const end = Date.parse(hold.expires_at);
+    const held = hold;
     const tick = () => {
-      timeLeft = end - cluster.now();
+      timeLeft = Date.parse(held.expires_at) - cluster.now();
       if (timeLeft < 0) target.forget({ code: 'hold-expired', status: 410 });
+      else if (isAttended && live.of && isNearEnd(timeLeft, live.of.showtime.hold_ttl_seconds)) {
+        isAttended = false;
+        target.extend();
+      }
     };
     untrack(tick);
     const timer = setInterval(tick, 500);

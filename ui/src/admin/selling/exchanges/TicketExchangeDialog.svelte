@@ -5,7 +5,7 @@
   import { dayShort, list, time } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
-  import { placesIn, seatsIn, ticketsIn } from '$admin/shared/desk/places';
+  import { placesIn, ticketsIn } from '$admin/shared/desk/places';
   import {
     type Bands,
     groupBy,
@@ -18,6 +18,7 @@
   import { NewHold } from './new-hold.svelte';
   import ExchangeSeatPicker from './ExchangeSeatPicker.svelte';
   import ExchangeShowtimePicker from './ExchangeShowtimePicker.svelte';
+  import { describeTickets } from './places';
   import type { Exchanged } from './settlement.svelte';
   import { t } from 'texts:admin-exchange';
 
@@ -47,11 +48,6 @@
   const typeOf = (ticket: Ticket) => namesOf(allBands, ticket).type;
   /** The types that only a subscription has. */
   const keptTypes = $derived(tickets.filter((ticket) => typeOf(ticket) !== namesOf(bands, ticket).type).map(typeOf));
-  const describe = (group: Ticket[]) =>
-    [
-      ...new Set(seatsIn(group.map(({ label }) => label))),
-      ...groupBy(group.filter(typeOf), typeOf).map((alike) => `${alike.length} × ${typeOf(alike[0])}`),
-    ].join(' · ');
 
   const here = $derived(tickets.filter(({ showtime }) => showtime === target?.showtime));
   const ownSeats = $derived(placesIn([placesOf(here.filter(({ place }) => place))]));
@@ -86,6 +82,7 @@
   {fee}
   {warning}
   isWide
+  hasPicked={!!target && !target.isProposal}
   ondone={finish}
   {onclose}
 >
@@ -98,7 +95,7 @@
           <Exact text="{dayShort(first.starts_at, zoneOf(first))}, {time(first.starts_at, zoneOf(first))}" />
         </strong>
         <span class="small">{itemOf(first)?.title}</span>
-        <span class="small"><Exact text={describe(group)} /></span>
+        <span class="small"><Exact text={describeTickets(group, typeOf)} /></span>
       </p>
       {#if isAddition && group.length < tickets.length}
         <label class="check">

@@ -1,6 +1,7 @@
 // Keeps one hold in step with the places that the clerk picks for an exchange, or for a reservation that moves.
 import { client, given, type Schemas } from '$lib/api/client';
 import { type Problem, problemOf } from '$lib/api/problem';
+import { extendHold } from '$admin/shared/desk/hold-time';
 import { lifting, type Override } from '$admin/shared/desk/overrides';
 import { Latest } from '$admin/kit/latest';
 import { countOf, holdBody, type Places } from './places';
@@ -52,6 +53,11 @@ export class NewHold {
   forget(problem?: Problem): void {
     this.#id = this.hold = undefined;
     this.problem = problem;
+  }
+
+  /** Gives the clerk the full time again. A hold that cannot be extended keeps its deadline. */
+  extend(): void {
+    queue = queue.then(() => this.hold && extendHold(this.hold)).catch(() => undefined);
   }
 
   update(): void {

@@ -2,6 +2,8 @@
 import type { Schemas } from '$lib/api/client';
 import { COMPANION, type House, WHEELCHAIR } from '$domain/seat-map/house';
 import type { TicketType } from '$domain/seat-map/tiers';
+import { placesIn } from '$admin/shared/desk/places';
+import { groupBy, placesOf, type Ticket } from '$admin/shared/orders/ticket-groups';
 
 export type Seat = { id: string; label: string; tier: string; ticket_type?: string | null };
 export type Places = { seats: Seat[]; areas: Schemas['AreaTicketsBody'][] };
@@ -13,6 +15,13 @@ export const holdBody = ({ seats, areas }: Places): Schemas['HoldBody'] => ({
   places: seats.map(({ id, ticket_type }) => (ticket_type ? { id, ticket_type } : id)),
   areas: areas.flatMap(({ area, quantity, ticket_type }) => (quantity ? { area, quantity, ticket_type } : [])),
 });
+
+/** `Stalls G 10, 11 · 2 × Floor · 4 × Adult` */
+export const describeTickets = (tickets: Ticket[], typeOf: (ticket: Ticket) => string): string =>
+  [
+    placesIn([placesOf(tickets)], Infinity),
+    ...groupBy(tickets.filter(typeOf), typeOf).map((alike) => `${alike.length} × ${typeOf(alike[0])}`),
+  ].join(' · ');
 
 /** The type for one more seat, so that a party keeps its mix and grows by its commonest type.
     Types go by name, because ids differ between events. */

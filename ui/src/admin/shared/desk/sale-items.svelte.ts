@@ -1,6 +1,6 @@
 //! The performances in the sale that is being made. They outlast the page of one date, so that the clerk can open
 //! another date and take one payment for all of them.
-import { client, given, type Schemas } from '$lib/api/client';
+import { client, type Schemas } from '$lib/api/client';
 import { Skew } from '$lib/api/clock';
 import type { Answers } from '$domain/orders/questions';
 import type { Caller } from '$admin/shared/customers/caller';
@@ -8,6 +8,7 @@ import type { WantedLine } from '$admin/shared/order-lines/wanted-lines';
 import type { Entered } from '$admin/shared/tenders/payment.svelte';
 import { organization } from '$admin/shared/session/session.svelte';
 import type { Override } from './overrides';
+import { extendHold, isNearEnd } from './hold-time';
 
 /** The block that the clerk has agreed to sell from, with the seats and areas that were chosen from it. */
 export type OpenedBlock = { id: string; places: string[]; areas: string[] };
@@ -40,9 +41,6 @@ export const wholeSale: {
 
 /** The desk that is on the screen has a hold which is not among the items. */
 export const openDesk: { release?: () => Promise<unknown> } = {};
-
-const USUAL_HOLD_SECONDS = 300;
-const EXTENDING_MS = 10_000;
 
 let items: SaleItem[] = $state.raw([]);
 /** Whether the clerk has left the sale since it was last shown, other than to add a performance. */
@@ -96,18 +94,10 @@ export function timeLeft(all: SaleItem[]): number | undefined {
   return times.length ? Math.min(...times) : undefined;
 }
 
-/** Whether a hold is in the last fifth of its time, or has too little left for a slow request. */
-export function endsSoon(item: SaleItem): boolean {
-  const fifthMs = ((item.showtime.hold_ttl_seconds ?? USUAL_HOLD_SECONDS) * 1_000) / 5;
-  return (timeLeft([item]) ?? Infinity) < Math.max(fifthMs, EXTENDING_MS);
-}
+export const endsSoon = (item: SaleItem): boolean =>
+  isNearEnd(timeLeft([item]) ?? Infinity, item.showtime.hold_ttl_seconds);
 
 /** Gives the clerk the full time again. A hold that cannot be extended keeps its deadline. */
 export async function extendItems(all: SaleItem[]): Promise<void> {
-  const extend = async ({ hold }: SaleItem) => {
-    const params = { path: { hold: hold.id } };
-    // The desk would take a new object for other seats, and move the focus while the clerk is typing.
-    hold.expires_at = (await given(client.POST('/api/v1/holds/{hold}/extend', { params }))).expires_at;
-  };
-  await Promise.allSettled(all.filter(({ reservation }) => !reservation).map(extend));
+  await Promise.allSettled(all.filter(({ reservation }) => !reservation).map(({ hold }) => extendHold(hold)));
 }
