@@ -129,6 +129,7 @@ export const callers = (demo) => ({
     const notice = page.locator('[data-record-notice]');
     await hold(page, 1);
     await page.keyboard.press('n');
+    await field(page, 'Name').fill(IVY.name);
     await field(page, 'E-mail').fill(IVY.email);
     await choice(page, 'email', 'Yes').check();
     await pay(page);
@@ -144,6 +145,7 @@ export const callers = (demo) => ({
     await page.getByRole('option', { name: IVY.name }).click();
     await shows(page.locator('[data-consent=email] .tag'), 'No');
     assert.equal(await page.locator('[data-consent] input').count(), 0, 'another customer’s answer is gone');
+    await page.getByText('A yes was for another address or number').waitFor();
     await field(page, 'Phone').fill(IVY.phone);
     await page.getByText('This number will be added to their record.').waitFor();
     await choice(page, 'sms', 'Yes').check();

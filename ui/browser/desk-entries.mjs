@@ -73,6 +73,31 @@ export const deskEntries = (demo) => ({
     await shows(dialog.locator('[data-chosen] a'), 'Peter Lang');
     const { customer } = await created(page, '/reservations', () => page.keyboard.press('Enter'));
     assert.deepEqual([customer, await record(peter), page.complaints], [peter, 'Peter Lang,', []]);
+
+    // Without a name, nothing says that the number and the yes are Peter's.
+    await enter('n', page, '', '0172 7777777');
+    await page.getByText('enter that person’s name').waitFor();
+    await field(page, 'Name').fill('Eva Lang');
+    await page.keyboard.press('Tab');
+    const add = button(page, 'Add Eva Lang to the household and sell');
+    const { customer: eva } = await created(page, '/orders', () => add.click());
+    await until('Eva has her answer', async () => (await record(eva)) === 'Eva Lang,0172 7777777,sms granted');
+    assert.equal(await record(peter), 'Peter Lang,');
+
+    // Peter's own number and answers outlast picking his name.
+    await hold(page, 1);
+    await page.keyboard.press('n');
+    await field(page, 'Phone').fill('0172 8888888');
+    await field(page, 'E-mail').fill(email);
+    for (const channel of ['email', 'phone', 'sms']) await agree(page, channel);
+    await field(page, 'Name').fill('Peter');
+    await page.getByRole('option', { name: 'Peter Lang' }).click();
+    await page.getByText('This number will be added to their record.').waitFor();
+    await focused(page, '[role=combobox]');
+    await created(page, '/orders', () => page.keyboard.press('Enter'));
+    const complete = 'Peter Lang,0172 8888888,email granted,phone granted,sms granted';
+    await until('Peter has his answers', async () => (await record(peter)) === complete);
+    assert.deepEqual(page.complaints, []);
   },
 
   'desk: keys do what their labels say, and Escape asks before anything typed is lost': async () => {
@@ -150,6 +175,55 @@ export const deskEntries = (demo) => ({
     );
     await button(page, /^Hazel School/).click();
     await shows(page.locator('.got strong'), seats);
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'desk: added tickets are held while the clerk types, and go back the way that they were paid': async () => {
+    const house = await smallHouse(demo, 'Late Row');
+    const order = await house.sell(['adult', 'adult'], 'card');
+    await house.call('PATCH', `/showtimes/${house.showtime}`, { hold_ttl_seconds: 30, max_extensions: 0 });
+    const page = await clerk(demo, `/admin/order/${order.id}`, await house.member('box_office'));
+    const dialog = page.getByRole('dialog', { name: 'Add tickets' });
+    const question = page.getByRole('dialog', { name: 'Discard this change?' });
+    const take = button(dialog, 'Take €45.00 and add');
+    async function open() {
+      await button(page, 'Add tickets…').click();
+      await take.waitFor();
+    }
+    await open();
+    await page.keyboard.press('Escape');
+    await dialog.waitFor({ state: 'detached' });
+    await open();
+    await dialog.locator('.given input').fill('50');
+    await page.keyboard.press('Escape');
+    await button(question, 'Discard').click();
+    await until('the discarded seat is free', async () => (await held(house)) === 0);
+
+    await page.setViewportSize({ width: 390, height: 844 });
+    await open();
+    await shows(dialog.locator('[data-way]'), 'Payment method: Cash');
+    await inSight(page, 'add-phone', '[data-way]', 'dialog .main');
+    await page.setViewportSize(DESK.viewport);
+    const extended = page.waitForResponse((one) => one.url().endsWith('/extend') && one.ok(), { timeout: 30_000 });
+    await dialog.locator('.given input').fill('50');
+    for (let round = 0; round < 3; round++) {
+      await page.keyboard.press('Escape');
+      await question.waitFor();
+      await page.keyboard.press('Escape');
+      await question.waitFor({ state: 'detached' });
+      await focused(page, '.given input');
+    }
+    await dialog.getByText(/0:1\d/).waitFor({ timeout: 20_000 });
+    await extended;
+    await dialog.getByText(/0:2\d/).waitFor();
+    await take.click();
+    await page.getByText('Give €5.00 in change').waitFor();
+
+    const { exchanges } = await house.call('GET', `/orders/${order.id}?consistency=linearizable`);
+    await house.call('POST', `/orders/${order.id}/refunds`, { tickets: exchanges[0].new_tickets });
+    await page.reload();
+    await button(page, /^Pay out/).click();
+    await shows(page.locator('dialog .ways [aria-pressed=true]'), 'Cash');
     assert.deepEqual(page.complaints, []);
   },
 
@@ -232,6 +306,14 @@ export const deskEntries = (demo) => ({
     await openTill(await clerk(demo, '/admin/desk', house.owner), 'Foyer');
     const page = await clerk(demo, `/admin/desk/${house.showtime}`, await house.member('box_office'));
     const notice = page.locator('[data-till-required]');
+    const { id } = await house.sell(['adult'], 'card');
+    await page.goto(`${demo.url}/admin/order/${id}`);
+    await button(page, 'Add tickets…').click();
+    await notice.waitFor();
+    assert.equal(await page.locator('dialog [data-till]').count(), 0, 'one notice is enough');
+    await button(page, 'Go back').click();
+
+    await page.goto(`${demo.url}/admin/desk/${house.showtime}`);
     await hold(page, 2);
     await notice.waitFor();
     assert.equal(await page.locator('[data-no-till]').count(), 0);

@@ -19,6 +19,10 @@
   const reading = $derived(id ? readCustomer(id) : undefined);
   const typed = $derived(typedContact(caller));
 
+  const isToAskAgain = $derived(
+    caller.toAskAgain?.some((channel) => !caller.answers.some((answer) => answer.channel === channel)),
+  );
+
   let questions: HTMLElement | undefined = $state();
 
   // The questions that a typed number or address brings up may be below the edge of the window.
@@ -55,6 +59,11 @@
 {#await reading then record}
   {const channels = $derived(channelsOf(caller, record))}
   {#each hintsFor(record) as hint (hint)}<p class="small dim">{hint}</p>{/each}
+  {#if isToAskAgain}
+    <p class="note warn small" role="alert" {@attach (note) => note.scrollIntoView({ block: 'nearest' })}>
+      {t('cus.record.ask_again')}
+    </p>
+  {/if}
   {#if channels.length}
     <fieldset bind:this={questions} data-questions>
       <legend>{t('cus.consent')}</legend>

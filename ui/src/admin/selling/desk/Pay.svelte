@@ -5,7 +5,7 @@
   import type { Problem } from '$lib/api/problem';
   import { dayShort, languageName, time } from '$lib/i18n/format';
   import { LANGUAGES, say } from '$lib/i18n/words.svelte';
-  import { type Caller, hasDetails, recognised, renamed, setContact, suggested } from '$admin/shared/customers/caller';
+  import { type Caller, hasDetails, meant, renamed, setContact, suggested } from '$admin/shared/customers/caller';
   import CallerRecord from '$admin/customers/records/CustomerRecordFields.svelte';
   import Chosen from '$admin/shared/customers/ChosenCustomerCard.svelte';
   import NameField from '$admin/shared/customers/CustomerNameField.svelte';
@@ -141,6 +141,8 @@
   });
   function pick(buyer: Caller): void {
     setBuyer(sale, buyer);
+    // The clerk stays with the answers, to see what has become of them.
+    if (buyer.answers.length || buyer.toAskAgain?.length) return name?.focus();
     showFromTop();
     void focus();
   }
@@ -210,7 +212,7 @@
     <CallerRecord caller={sale.buyer} onanswers={(answers) => (sale.buyer.answers = answers)} />
   {/if}
   {#if sale.lostNote}<p class="note warn" role="alert">{word('desk.note.lost', { note: sale.lostNote })}</p>{/if}
-  {#if sale.refused?.reason === 'name-differs'}<WhoIsMeant problem={sale.refused} caller={sale.buyer} onpick={(customer) => pick(recognised(sale.buyer, customer))} onother={sellToOther} />{/if}
+  {#if sale.refused?.reason === 'name-differs'}<WhoIsMeant problem={sale.refused} caller={sale.buyer} onpick={(customer) => pick(meant(sale.buyer, customer))} onother={sellToOther} />{/if}
   <!-- Not `disabled`: the focus would be lost while the request is under way. -->
   <div class="next" class:at-door={letsInFirst} bind:this={next} bind:offsetHeight={nextHeight}>
     {#if sale.refused && sale.refused.reason !== 'name-differs'}<Refusal problem={sale.refused} advice={adviceOn(sale.refused)} />{/if}

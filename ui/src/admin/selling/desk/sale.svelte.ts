@@ -1,13 +1,14 @@
 //! One sale at the desk, from the numbers typed to the order: what is asked for, what is held, and how it is paid.
 import { onMount, untrack } from 'svelte';
-import { on } from 'svelte/events';
 import { client, given, type Schemas } from '$lib/api/client';
 import { now } from '$lib/api/now.svelte';
 import { Once } from '$lib/api/idempotency';
 import { problemOf } from '$lib/api/problem';
 import { language } from '$lib/i18n/words.svelte';
+import { askWhoIfUnnamed } from '$admin/shared/customers/ask-who';
 import { buyerOf, type Caller, callerOf, getsRecord, hasDetails, typedContact, unknownCaller } from '$admin/shared/customers/caller';
 import { updateRecord } from '$admin/customers/records/record-updates.svelte';
+import { onActivity } from '$admin/shared/desk/hold-time';
 import { Latest } from '$admin/kit/latest';
 import { bodyOf, joinedIn, type Obstacle, obstacleOf, type WantedLine } from '$admin/shared/order-lines/wanted-lines';
 import { boxOfficePayment } from '$admin/shared/tenders/box-office-payment';
@@ -90,11 +91,11 @@ export class Sale extends Choice {
       }
       if (saleItems().length) Object.assign(this.payment, wholeSale.payment);
       const clock = setInterval(() => this.#tick(), TICK_MS);
-      const stops = ['keydown', 'pointerdown', 'input'].map((type) => on(window, type, () => (this.#isAttended = true), { capture: true }));
+      const stopWatching = onActivity(() => (this.#isAttended = true));
       openDesk.release = () => this.#release();
       return () => {
         clearInterval(clock);
-        for (const stop of stops) stop();
+        stopWatching();
         this.#gone = true;
         if (!this.busy) this.#leave();
       };
@@ -372,6 +373,7 @@ export class Sale extends Choice {
     const waiver = payment.way === 'free' ? { free_places: 0, fees: false, reason: this.terms.reason.trim() } : this.waiver;
     const body = { holds: items.map(({ hold }) => hold.id), ...bodyOf(this.lines), customer: this.buyer.customer, payment: boxOfficePayment(payment), ...(beyond ? { beyond_limit: true } : {}), buyer: buyerOf(this.buyer), waiver, replaces_offer: this.replacesOffer, answers: this.questions.answers, let_in: this.letsIn ? this.admitsTo : undefined };
     try {
+      await askWhoIfUnnamed(this.buyer);
       await this.#sold({ order: await this.#once.send((headers) => given(client.POST('/api/v1/orders', { headers, body }))), change });
     } catch (error) {
       const own = items.find(({ hold }) => hold.token);

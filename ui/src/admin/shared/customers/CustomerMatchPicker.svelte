@@ -13,7 +13,7 @@
     problem: Problem & { customers?: { id: string; name: string }[] };
     caller: Caller;
     isReserving?: boolean;
-    /** It must not sell, because this customer's prices may differ, nor give them the other person's phone number. */
+    /** It must not sell, because this customer's prices may differ, nor give them a phone number that came with another name. */
     onpick: (customer: Customer) => void;
     onother: () => void;
   };
@@ -47,7 +47,7 @@
       <button class="button wide" type="button" onclick={onother}>
         {t(isReserving ? 'cus.who.other.reserve' : 'cus.who.other', { name: caller.name })}
       </button>
-    {/if}
+    {:else}<p>{t('cus.who.unnamed')}</p>{/if}
     {#if work.problem}<Refusal problem={work.problem} />{/if}
   </fieldset>
 {/if}

@@ -5,7 +5,9 @@ import {
   buyerOf,
   callerOf,
   channelsOf,
+  givesUnnamed,
   liftsUnseenRefusal,
+  meant,
   recognised,
   renamed,
   setContact,
@@ -55,6 +57,29 @@ test('a suggested customer keeps a number that was typed first, but not one that
   const ada = suggested({ ...nobody, phone: '0123' }, { ...record({ emails: ['ada@example.org'] }), id: 'cus_1' });
   expect(ada).toMatchObject({ customer: 'cus_1', phone: '0123', email: 'ada@example.org' });
   expect(suggested(ada, { ...record({}), id: 'cus_2' })).toMatchObject({ phone: '', email: '' });
+});
+
+test('a suggested customer keeps each yes, unless their record has another address or number', () => {
+  const pick = (details: Partial<Details>) => suggested(answered(), { ...record(details), id: 'cus_1' });
+  const all = { answers: answered().answers, toAskAgain: [] };
+  expect(pick({})).toMatchObject(all);
+  expect(pick({ emails: ['Ada@ex'], phone: '01 23' })).toMatchObject(all);
+  expect(pick({ emails: ['bea@ex'] })).toMatchObject({ answers: [yesToCalls, noToTexts], toAskAgain: ['email'] });
+  expect(pick({ phone: '0456' })).toMatchObject({ answers: [yesToEmail, noToTexts], toAskAgain: ['phone'] });
+  expect(suggested(pick({}), { ...record({}), id: 'cus_2' }).answers).toEqual([]);
+});
+
+test('a number or a yes without a name is asked about, and goes to whoever is chosen', () => {
+  const address = { ...nobody, email: 'ada@ex' };
+  expect(givesUnnamed({ ...address, phone: '0123' })).toBe(true);
+  expect(givesUnnamed({ ...address, name: ' ', answers: [yesToEmail] })).toBe(true);
+  expect(givesUnnamed({ ...address, answers: [{ ...yesToEmail, granted: false }, yesToCalls] })).toBe(false);
+  expect(givesUnnamed({ ...answered(), name: 'Ada' })).toBe(false);
+  expect(givesUnnamed({ ...answered(), customer: 'cus_1' })).toBe(false);
+
+  const ada = { ...record({ emails: ['ada@ex'] }), id: 'cus_1' };
+  expect(meant(answered(), ada)).toMatchObject({ phone: '0123', answers: answered().answers });
+  expect(meant({ ...answered(), name: 'Bea' }, ada)).toMatchObject({ phone: '', answers: [noToTexts] });
 });
 
 test('a yes stays while its contact detail is completed, and goes when that is replaced', () => {

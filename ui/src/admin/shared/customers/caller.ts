@@ -23,6 +23,8 @@ export type Caller = Contact & {
   pickedName?: string;
   /** The clerk has said that this is none of the people who have the typed e-mail address. */
   isOtherPerson?: boolean;
+  /** The channels on which a yes was for another address or number than the picked customer's. */
+  toAskAgain?: Channel[];
 };
 
 export const unknownCaller = (language: string): Caller => ({ name: '', email: '', phone: '', language, answers: [] });
@@ -69,18 +71,45 @@ export function recognised(caller: Caller, customer: Known | undefined): Caller 
   return { ...callerFor(customer, caller.language), answers };
 }
 
+const digitsOf = (phone: string): string => phone.replace(/\D/g, '');
+
+/** Whether the address or number that the caller gave for a channel is the record's, or will be added to it. */
+function isReachedAlike(caller: Caller, record: Details, channel: Channel): boolean {
+  const { emails, phone } = { ...record, ...additionsTo(record, caller) };
+  if (channel === 'email') return emails.some((one) => one.toLowerCase() === caller.email.trim().toLowerCase());
+  return channel !== 'post' && !!digitsOf(phone) && digitsOf(phone) === digitsOf(caller.phone);
+}
+
 /** The clerk has picked a suggested name. What was typed for another customer does not pass to this one. */
 export function suggested(caller: Caller, customer: Known): Caller {
   const picked = recognised(caller, customer);
   if (caller.customer && caller.customer !== customer.id) return picked;
   const { email, phone } = typedContact(caller);
-  return { ...picked, email: email || picked.email, phone: phone || picked.phone };
+  const stays = ({ channel, granted }: Answer) =>
+    !granted || !!caller.customer || isReachedAlike(caller, customer, channel);
+  return {
+    ...picked,
+    email: email || picked.email,
+    phone: phone || picked.phone,
+    answers: caller.answers.filter(stays),
+    toAskAgain: caller.answers.filter((answer) => !stays(answer)).map(({ channel }) => channel),
+  };
+}
+
+/** The clerk has answered who is meant. What was given under another name is not this customer's. */
+export const meant = (caller: Caller, customer: Known): Caller =>
+  caller.name.trim() ? recognised(caller, customer) : suggested(caller, customer);
+
+/** Whether a phone number or a yes would go to whoever has the address, with no name to say that it is theirs. */
+export function givesUnnamed(caller: Caller): boolean {
+  if (caller.customer || caller.name.trim() || !caller.email.trim()) return false;
+  const asked = channelsOf(caller);
+  return !!caller.phone.trim() || caller.answers.some(({ channel, granted }) => granted && asked.includes(channel));
 }
 
 function isCompleted(detail: keyof Contact, before: string, now: string): boolean {
   if (detail === 'email') return now.trim().toLowerCase().startsWith(before.trim().toLowerCase());
-  const digits = (phone: string) => phone.replace(/\D/g, '');
-  return digits(now).startsWith(digits(before));
+  return digitsOf(now).startsWith(digitsOf(before));
 }
 
 /** A yes does not pass to another address or number, which may be somebody else's. */
