@@ -70,10 +70,11 @@ pub(super) fn reseat(
     cx: &mut Context,
     package: PackageId,
     moves: &[SeatMove],
+    is_offered: bool,
 ) -> Result<Vec<SeatRight>, Rejection> {
     let mut rights: Vec<_> = moves.iter().map(|one| to_move(state, package, one)).try_collect()?;
     let package = state.package(package).ok_or(Rejection::NotFound(Resource::Package))?;
-    let mut seating = Seating::new(state, package, cx.now_ms)?;
+    let mut seating = Seating { is_offered, ..Seating::new(state, package, cx.now_ms)? };
     for right in &rights {
         seating.set_aside(right);
     }
@@ -114,7 +115,7 @@ pub(crate) fn move_rights(state: &mut State, cx: &mut Context, c: &MoveRights) -
     } else if Seating::new(state, &package, cx.now_ms)?.seats.plan().id != c.plan {
         return Err(Rejection::PlanChanged);
     }
-    for mut right in reseat(state, cx, c.package, &c.moves)? {
+    for mut right in reseat(state, cx, c.package, &c.moves, false)? {
         // Somebody who has ended their contract must agree to a new one.
         right.is_continuing &= !matches!(right.state, RightState::Ended | RightState::Cancelled(_));
         let is_first = matches!(right.state, RightState::Placing | RightState::Draft | RightState::Impossible(_));

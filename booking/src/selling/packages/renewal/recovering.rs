@@ -85,7 +85,8 @@ pub(crate) fn follow_refund(state: &mut State, cx: &mut Context, order: &Order, 
     let undone = rights_of(state, order).filter(|right| right.state == RightState::Cancelled(order.id));
     for (package, own) in undone.map(|right| (right.package, SeatMove::new(right, Vec::new()))).collect_vec() {
         // If its seats cannot be had any more, it stays cancelled.
-        for right in moving::reseat(state, cx, package, &[own]).unwrap_or_default() {
+        let is_offered = state.follows(rules_version::FOLLOWING_RIGHTS);
+        for right in moving::reseat(state, cx, package, &[own], is_offered).unwrap_or_default() {
             right.offer(state, cx, News::Invited);
         }
     }

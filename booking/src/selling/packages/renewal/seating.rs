@@ -39,6 +39,8 @@ pub(super) struct Seating<'a> {
     pub(super) dates: PackageDates<'a>,
     pub(super) seats: PackageSeats<'a>,
     pub(super) prices: Vec<ResolvedPrice<'a>>,
+    /// Whether the seats have been offered already. An offer stands however many substitutes it has come to need.
+    pub(super) is_offered: bool,
 }
 
 impl From<Obstacle> for Rejection {
@@ -71,7 +73,7 @@ impl<'a> Seating<'a> {
     pub(super) fn new(state: &'a State, package: &'a Package, now_ms: u64) -> Result<Self, Rejection> {
         let dates = PackageDates::for_renewal(state, package, now_ms);
         let seats = PackageSeats::new(&dates).ok_or(Rejection::NotOnSale { from_ms: None })?;
-        Ok(Self { prices: dates.prices()?, dates, seats })
+        Ok(Self { prices: dates.prices()?, dates, seats, is_offered: false })
     }
 
     pub(super) fn of(state: &'a State, right: &SeatRight, now_ms: u64) -> Result<Self, Rejection> {
@@ -174,7 +176,7 @@ impl<'a> Seating<'a> {
             let states = states.collect_vec();
             if self.seats.claim_to(seat).is_some() {
                 return Err(Obstacle::Taken);
-            } else if states.len() * 2 > dates().count() {
+            } else if states.len() * 2 > dates().count() && !self.is_offered {
                 let is_blocked = states.iter().all(|state| *state == PlaceState::Blocked);
                 return Err(if is_blocked { Obstacle::OutOfUse } else { Obstacle::Taken });
             }
