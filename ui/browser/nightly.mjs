@@ -26,7 +26,6 @@ export const NIGHTLY = [
   'or whose time is over',
   'queue: an early buyer is drawn',
   'queue: a turn that is over',
-  'desk: seats are held while the clerk types',
 
   // Long walks through features whose rules and routes have tests of their own.
   'season: a new manager',
