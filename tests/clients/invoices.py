@@ -24,7 +24,9 @@ FX = "urn:factur-x:pdfa:CrossIndustryDocument:invoice:1p0#"
 SELLER = {"name": "Bühne GmbH", "address": "Ring 1\n10115 Berlin", "tax_id": "DE 123 456 789"}
 BUYER = {"name": "Schule Süd", "address": "Gasse 2\n1010 Wien", "tax_id": "ATU12345678"}
 EXEMPT = "Steuerfrei nach § 4 Nr. 20 UStG"
-HOSTILE = "</ram:Name>&amp; ]]> \"'<?xpacket begin endstream </rdf:RDF> \u202e漢字 🎭\u200d\uffff"
+MARKUP = "</ram:Name>&amp; ]]> \"'<?xpacket begin endstream </rdf:RDF>"
+# A name or an address with these would be refused as unprintable.
+HOSTILE = MARKUP + " \u202e漢字 🎭\u200d\uffff"
 
 
 def vat(basis_points, **more):
@@ -260,7 +262,7 @@ def other_currencies(house):
 
 
 def hostile_text(house):
-    party = {"name": HOSTILE * 3, "address": "\n".join([HOSTILE] * 7), "tax_id": "<&>"}
+    party = {"name": MARKUP * 3, "address": "\n".join([MARKUP] * 7), "tax_id": "<&>"}
     house.settings(party | {"country": "DE"}, prefix="<&>", footer="\n".join([HOSTILE] * 14), exemption_reason=HOSTILE)
     order = house.sell(house.hold(2, 30000, [], title="<b>&amp;]]></b>"))
     invoice = house.invoice(order, party, purchase_order="]]><x/>&")

@@ -351,6 +351,11 @@ pub fn compare(path: &str, old: &Value, new: &Value, differences: &mut Vec<Strin
                     None if REMOVED.contains(&name.as_str()) => {}
                     None => differences.push(format!("{path}: {name} is gone, which was {value}")),
                     Some(_) if MAY_DIFFER.contains(&name.as_str()) => {}
+                    // Since 0.7, a report's `net` leaves out imported tickets.
+                    Some(now) if name == "net" && !old.contains_key("imported") && new.contains_key("imported") => {
+                        let with_imported = json!(now.as_i64().unwrap() + new["imported"].as_i64().unwrap());
+                        compare(&format!("{path}: net + imported"), value, &with_imported, differences);
+                    }
                     Some(now) => compare(&format!("{path}: {name}"), value, now, differences),
                 }
             }

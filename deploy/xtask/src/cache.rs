@@ -14,9 +14,8 @@ use anyhow::{Context, Result};
 
 use crate::step;
 
-/// The folders in which cargo keeps what it has compiled. Each entry's name has the hash of its unit.
-const UNIT_FOLDERS: [&str; 3] = ["deps", "build", FINGERPRINTS];
-const FINGERPRINTS: &str = ".fingerprint";
+/// The folder in which cargo keeps what it has compiled. It has a folder for each package.
+const PACKAGES: &str = "build";
 /// Exists while the copy is complete, and names the version of cargo that made it.
 const VERSION_FILE: &str = "version";
 
@@ -72,7 +71,7 @@ impl DependencyCache {
     /// Returns whether the cache was used.
     fn restore(&self) -> Result<bool> {
         let is_own = |package: &String| !self.dependencies.contains(package) && package != env!("CARGO_PKG_NAME");
-        if units(&self.built)?.values().any(is_own) {
+        if entry_names(&self.built.join(PACKAGES))?.iter().any(is_own) {
             return Ok(false);
         }
         let _locks = self.lock()?;
@@ -87,7 +86,7 @@ impl DependencyCache {
     fn save(&self) -> Result<()> {
         let _locks = self.lock()?;
         fs::write(self.cached.join(VERSION_FILE), "")?;
-        let present = unit_files(&self.cached, |_| true)?;
+        let present = package_files(&self.cached, |_| true)?;
         mirror((&self.built, &self.dependency_files(&self.built)?), (&self.cached, &present))?;
         Ok(fs::write(self.cached.join(VERSION_FILE), &self.version)?)
     }
@@ -104,8 +103,7 @@ impl DependencyCache {
     }
 
     fn dependency_files(&self, profile: &Path) -> Result<Files> {
-        let units = units(profile)?;
-        unit_files(profile, |hash| units.get(hash).is_some_and(|package| self.dependencies.contains(package)))
+        package_files(profile, |package| self.dependencies.contains(package))
     }
 }
 
@@ -125,25 +123,12 @@ fn entry_names(folder: &Path) -> Result<Vec<String>> {
     fs::read_dir(folder)?.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned())).collect()
 }
 
-/// The package of each unit, by the unit's hash.
-fn units(profile: &Path) -> Result<BTreeMap<String, String>> {
-    let names = entry_names(&profile.join(FINGERPRINTS))?;
-    let parts = names.iter().filter_map(|name| name.rsplit_once('-'));
-    Ok(parts.map(|(package, hash)| (hash.to_owned(), package.to_owned())).collect())
-}
-
 /// Relative paths, with each file's size and modification time.
 type Files = BTreeMap<PathBuf, (u64, SystemTime)>;
 
-fn unit_files(profile: &Path, is_wanted_hash: impl Fn(&str) -> bool) -> Result<Files> {
-    let mut pending = Vec::new();
-    for folder in UNIT_FOLDERS {
-        for name in entry_names(&profile.join(folder))? {
-            if name.split('.').next().and_then(|stem| stem.rsplit('-').next()).is_some_and(&is_wanted_hash) {
-                pending.push(Path::new(folder).join(name));
-            }
-        }
-    }
+fn package_files(profile: &Path, is_wanted: impl Fn(&str) -> bool) -> Result<Files> {
+    let packages = entry_names(&profile.join(PACKAGES))?.into_iter().filter(|package| is_wanted(package));
+    let mut pending: Vec<PathBuf> = packages.map(|package| Path::new(PACKAGES).join(package)).collect();
     let mut files = Files::new();
     while let Some(path) = pending.pop() {
         let metadata = fs::symlink_metadata(profile.join(&path))?;
@@ -162,7 +147,7 @@ fn mirror((from, wanted): (&Path, &Files), (to, present): (&Path, &Files)) -> Re
     for (path, _) in present.iter().filter(|(path, file)| wanted.get(*path) != Some(file)) {
         fs::remove_file(to.join(path))?;
     }
-    // The fingerprints are copied last, so that after an interruption cargo takes no partial unit for a finished one.
+    // A unit's fingerprint is copied last, so that after an interruption cargo does not take the unit for finished.
     for (path, (_, modified)) in wanted.iter().rev().filter(|(path, file)| present.get(*path) != Some(file)) {
         let copy = to.join(path);
         copy.parent().map(fs::create_dir_all).transpose()?;

@@ -55,8 +55,16 @@ pub(crate) struct TillPostingJson<'a> {
     rounding: i64,
 }
 
-fn label(posting: &Posting, locale: Locale) -> &'static str {
-    if posting.kind != PostingKind::Float {
+fn adds_tickets(state: &State, kind: PostingKind) -> bool {
+    let PostingKind::Exchange(order, nth) = kind else { return false };
+    let exchange = state.order(order).and_then(|order| order.exchanges().get(usize::from(nth)));
+    exchange.is_some_and(|exchange| exchange.tickets.is_empty())
+}
+
+fn label(state: &State, posting: &Posting, locale: Locale) -> &'static str {
+    if adds_tickets(state, posting.kind) {
+        locale.labels().sale
+    } else if posting.kind != PostingKind::Float {
         labels::posting_label(posting.kind, locale)
     } else if (posting.by_method(Method::Cash) > 0) == posting.correction.is_none() {
         locale.labels().float_from_safe
@@ -72,7 +80,7 @@ fn posting_json<'a>(state: &'a State, id: PostingId, posting: &'a Posting, local
     TillPostingJson {
         id: id.to_string(),
         at: Time(id.at_ms),
-        label: label(posting, locale),
+        label: label(state, posting, locale),
         reversal: posting.is_reversal(),
         reversed: manual.as_ref().is_some_and(|manual| manual.is_reversed),
         correctable_float: posting.kind == PostingKind::Float && manual.is_some_and(|manual| !manual.is_reversed),

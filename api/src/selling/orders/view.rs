@@ -385,6 +385,16 @@ fn buyer_json(order: &Order, hides_phone: bool) -> BuyerJson {
     BuyerJson { name, email, phone: phone.filter(|_| !hides_phone), language, if_name_differs: None }
 }
 
+fn receipt(state: &State, order: &Order, showtimes: &[ShowtimeView]) -> ReceiptJson {
+    let packages = order.season_seats().iter().map(|seat| seat.package);
+    ReceiptJson::from(Receipt::for_order(order, showtimes)).of_packages(state, packages)
+}
+
+fn has_phone_at_shared_address(state: &State, order: &Order) -> bool {
+    (order.buyer.phone.is_some() || state.sms_phone(ContactId::Order(order.id)).is_some())
+        && state.is_shared_address(order.organization, &order.buyer.email)
+}
+
 fn disputes(state: &State, order: &Order) -> Vec<DisputeJson> {
     state.disputes_of_order(order).map(DisputeJson::from_dispute).collect()
 }
@@ -420,12 +430,11 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     let state = read_state();
     let account = account_of(&state, order.id).map(|account| (account.mode, account.reference.clone()));
     let updated_at = Time(state.updated_at_ms(order));
-    let hides_phone = !staff && state.is_shared_address(order.organization, &order.buyer.email);
+    let hides_phone = !staff && has_phone_at_shared_address(&state, order);
     let (text_messages_to, is_stopped) = text_messages(&state, order, hides_phone);
     let exchange_payment = exchanges::payment(app, &state, order);
     let lines = LineJson::of_order(app, &state, order, viewer);
-    let packages = order.season_seats().iter().map(|seat| seat.package);
-    let receipt = ReceiptJson::from(Receipt::for_order(order, showtimes)).of_packages(&state, packages);
+    let receipt = receipt(&state, order, showtimes);
     let additions = AdditionJson::all(app, &state, order, viewer);
     let status = OrderStatusJson::new(&state, order);
     let next = NextSteps::new(&state, order, app.now_ms());
