@@ -12622,7 +12622,7 @@ export interface components {
             test?: boolean | null;
             /** @description Present if that number has replied STOP, and so gets none. */
             text_messages_stopped?: boolean | null;
-            /** @description The number that gets text messages about the order. */
+            /** @description The number that gets text messages about the order. At an address that a household shares, buyers see only its last digits, and no `buyer.phone`. */
             text_messages_to?: string | null;
             tickets: components["schemas"]["Ticket"][];
             to_return?: components["schemas"]["Money"] | null;
