@@ -117,7 +117,7 @@ export const renewing = (demo) => ({
     await button(page, 'Pay €40.00').waitFor();
 
     await page.goto(`${demo.url}/find`);
-    await button(page, 'Sign out').click();
+    await button(page, /^Sign out$/).click();
     await button(page, 'E-mail me a link').waitFor();
     const left = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
     assert.doesNotMatch(left, new RegExp(`${codes.join('|')}|uht_|Okri`));
