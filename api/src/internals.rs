@@ -70,7 +70,7 @@ pub mod http {
         pub use crate::http::normal_json::normal_form;
     }
     pub mod patch {
-        pub use crate::http::patch::{apply_merge_patch, patched};
+        pub use crate::http::patch::patched;
     }
     pub mod problem {
         pub use crate::http::problem::{Kind, Problem};
@@ -231,9 +231,7 @@ pub mod selling {
     }
     pub mod tickets {
         pub mod code {
-            pub use crate::selling::tickets::code::{
-                BASE45_ALPHABET, CodeClaims, PREFIX, Subject, base45, encode, from_base45, parse, public_keys,
-            };
+            pub use crate::selling::tickets::code::{CodeClaims, PREFIX, Subject, encode, parse, public_keys};
         }
     }
 }

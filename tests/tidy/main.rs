@@ -21,6 +21,7 @@ const CRATES: [(&str, &[&str]); 25] = [
         &[
             "bank",
             "booking",
+            "charset",
             "composer",
             "documents",
             "pictures",
@@ -32,11 +33,12 @@ const CRATES: [(&str, &[&str]); 25] = [
         ],
     ),
     // The libraries under `api` know nothing of HTTP or consensus: none may import `api` or `raft`, or use axum.
-    ("api/bank", &[]),
+    ("api/bank", &["charset"]),
+    ("api/charset", &[]),
     ("api/composer", &["bank", "booking", "documents", "translations"]),
     ("api/documents", &["bank", "booking", "pictures", "translations"]),
     ("api/pictures", &[]),
-    ("api/plan_import", &["booking", "search"]),
+    ("api/plan_import", &["booking", "charset", "search"]),
     ("api/translations", &[]),
     (
         "node",

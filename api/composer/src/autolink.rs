@@ -54,6 +54,11 @@ mod tests {
             ("See https://x.org/a?b=1&c=2.", format!("See {}.", link("https://x.org/a?b=1&amp;c=2"))),
             ("(http://x.org/)\nBye", format!("({})<br>Bye", link("http://x.org/"))),
             ("https://x.org/\"onclick=\"x", format!("{}&quot;onclick=&quot;x", link("https://x.org/"))),
+            (
+                "„https://x.org/a.“ or «https://x.org»",
+                format!("„{}.“ or «{}»", link("https://x.org/a"), link("https://x.org")),
+            ),
+            ("ftp://x.org and the end.Next", "ftp://x.org and the end.Next".to_owned()),
             ("http:// and https://.", "http:// and https://.".to_owned()),
             ("javascript:alert(1) <b>", "javascript:alert(1) &lt;b&gt;".to_owned()),
         ] {

@@ -4,8 +4,8 @@ use booking::State;
 use booking::catalogue::{ShowtimeDetails, ShowtimeState, VenueDetails};
 use booking::ids::ShowtimeId;
 use booking::selling::orders::Order;
+use icalendar::{Calendar, Component, Event, EventLike, Property};
 
-use crate::escape::{calendar, fold};
 use crate::format::Formatter;
 use crate::showtime_view::ShowtimeView;
 use crate::time::timestamp;
@@ -33,6 +33,11 @@ fn utc_timestamp(ms: u64) -> String {
     timestamp(ms).strftime("%Y%m%dT%H%M%SZ").to_string()
 }
 
+/// iCalendar cannot escape control characters other than line breaks.
+fn printable(text: &str) -> String {
+    text.replace(|c: char| c.is_control() && !matches!(c, '\t' | '\r' | '\n'), "")
+}
+
 /// The `VEVENT` for a showtime, used by both the programme's and the ticket holders' calendars.
 pub struct Entry<'a> {
     /// Calendar apps identify the entry by its UID, so the UID must never change, even if the cluster's URL does.
@@ -44,67 +49,67 @@ pub struct Entry<'a> {
     pub venue: &'a VenueDetails,
     pub title: &'a str,
     /// The lines of the description. Empty ones are left out.
-    pub description: Vec<&'a str>,
+    pub description: Vec<String>,
     pub category: &'a str,
     pub is_cancelled: bool,
     pub url: String,
 }
 
 impl Entry<'_> {
-    pub fn write(&self, out: &mut String) {
+    fn to_event(&self) -> Event {
         let status = match self.showtime.state {
             _ if self.is_cancelled => "CANCELLED",
             ShowtimeState::Cancelled => "CANCELLED",
             ShowtimeState::Postponed => "TENTATIVE",
             ShowtimeState::Draft | ShowtimeState::OnSale | ShowtimeState::Closed => "CONFIRMED",
         };
-        let description: Vec<&str> = self.description.iter().copied().filter(|line| !line.is_empty()).collect();
+        let description: Vec<&str> =
+            self.description.iter().map(String::as_str).filter(|line| !line.is_empty()).collect();
         let description = description.join("\n");
         let location = venue::name_and_address(self.venue);
         let starts_at_ms = self.showtime.starts_at_ms;
         let ends_at_ms = self.showtime.ends_at_ms.unwrap_or_else(|| starts_at_ms.saturating_add(DEFAULT_DURATION_MS));
-        let mut line = |text: String| fold(&text, out);
-        line("BEGIN:VEVENT".to_owned());
-        line(format!("UID:{}", self.uid));
-        line(format!("DTSTAMP:{}", utc_timestamp(self.changed_at_ms)));
-        line(format!("SEQUENCE:{}", sequence(self.changed_at_ms, self.epoch)));
-        line(format!("DTSTART:{}", utc_timestamp(starts_at_ms)));
-        line(format!("DTEND:{}", utc_timestamp(ends_at_ms)));
-        line(format!("SUMMARY:{}", calendar(self.title)));
+        let mut event = Event::new();
+        event
+            .uid(&self.uid)
+            .add_property("DTSTAMP", utc_timestamp(self.changed_at_ms))
+            .sequence(sequence(self.changed_at_ms, self.epoch) as u32)
+            .add_property("DTSTART", utc_timestamp(starts_at_ms))
+            .add_property("DTEND", utc_timestamp(ends_at_ms))
+            .summary(&printable(self.title))
+            .add_property("LOCATION", printable(&location))
+            .add_property("STATUS", status)
+            .url(&self.url);
         if !description.is_empty() {
-            line(format!("DESCRIPTION:{}", calendar(&description)));
+            event.description(&printable(&description));
         }
-        line(format!("LOCATION:{}", calendar(&location)));
         if let Some((latitude, longitude)) = self.venue.geo {
             let degrees = |millionths: i32| f64::from(millionths) / 1_000_000.0;
-            line(format!("GEO:{:.6};{:.6}", degrees(latitude), degrees(longitude)));
+            event.add_property("GEO", format!("{:.6};{:.6}", degrees(latitude), degrees(longitude)));
         }
         if !self.category.is_empty() {
-            line(format!("CATEGORIES:{}", calendar(self.category)));
+            event.categories([printable(self.category)]);
         }
-        line(format!("STATUS:{status}"));
-        line(format!("URL:{}", self.url));
-        line("END:VEVENT".to_owned());
+        event
     }
 }
 
-/// Builds a `VCALENDAR` around the entries that `entries` writes. `product` names the kind of calendar in `PRODID`.
-pub fn build_calendar(product: &str, name: Option<&str>, entries: impl FnOnce(&mut String)) -> String {
-    let mut out = String::new();
-    fold("BEGIN:VCALENDAR", &mut out);
-    fold("VERSION:2.0", &mut out);
-    fold(&format!("PRODID:-//Usher//{product}//EN"), &mut out);
-    fold("CALSCALE:GREGORIAN", &mut out);
+/// Builds a `VCALENDAR` of these entries. `product` names the kind of calendar in `PRODID`.
+pub fn build_calendar<'a>(product: &str, name: Option<&str>, entries: impl IntoIterator<Item = Entry<'a>>) -> String {
+    let mut calendar = Calendar::empty();
+    calendar
+        .append_property(Property::new("VERSION", "2.0"))
+        .append_property(Property::new("PRODID", format!("-//Usher//{product}//EN")))
+        .append_property(Property::new("CALSCALE", "GREGORIAN"));
     if let Some(name) = name {
-        fold(&format!("X-WR-CALNAME:{}", calendar(name)), &mut out);
+        calendar.name(&printable(name));
     }
-    entries(&mut out);
-    fold("END:VCALENDAR", &mut out);
-    out
+    calendar.extend(entries.into_iter().map(|entry| entry.to_event()));
+    calendar.to_string()
 }
 
-/// Appends the entry for one of the order's showtimes. Returns `None` if the showtime's event or venue is missing.
-fn write_entry(state: &State, order: &Order, view: &ShowtimeView, base: &str, out: &mut String) -> Option<()> {
+/// The entry for one of the order's showtimes. `None` if the showtime's event or venue is missing.
+fn order_entry<'a>(state: &'a State, order: &Order, view: &'a ShowtimeView, base: &str) -> Option<Entry<'a>> {
     let showtime = &view.showtime;
     let event = state.event(showtime.event)?;
     let is_here = |ticket| order.part_of(ticket).is_some_and(|part| part.showtime == showtime.id);
@@ -115,22 +120,20 @@ fn write_entry(state: &State, order: &Order, view: &ShowtimeView, base: &str, ou
     let venue = state.venue(view.plan.venue)?;
     let history_times = order.history.iter().map(|(at_ms, ..)| *at_ms);
     let changes = [showtime.changed_at_ms, event.changed_at_ms].into_iter().chain(state.venue_changed_at_ms(venue.id));
-    let entry = Entry {
+    Some(Entry {
         uid: format!("{}.{}@usher", order.id, showtime.id),
         changed_at_ms: history_times.chain(changes).max().unwrap_or_default(),
         epoch: state.meta().epoch,
         showtime: &showtime.details,
         venue: &venue.details,
         title: &event.details.title,
-        description: places.iter().map(String::as_str).chain([reference.as_str(), &*showtime.details.reason]).collect(),
+        description: places.iter().cloned().chain([reference, showtime.details.reason.to_string()]).collect(),
         category: "",
         // The buyer has no valid tickets left for this showtime, so the entry is cancelled whatever the showtime's
         // state.
         is_cancelled: places.is_empty(),
         url: format!("{base}/o/{}", order.id),
-    };
-    entry.write(out);
-    Some(())
+    })
 }
 
 pub fn has_valid_tickets(order: &Order, showtime: ShowtimeId) -> bool {
@@ -140,18 +143,13 @@ pub fn has_valid_tickets(order: &Order, showtime: ShowtimeId) -> bool {
 
 /// The calendar with these showtimes of an order. Returns `None` if an event or a venue is missing from the state.
 pub fn order_calendar(state: &State, order: &Order, views: &[ShowtimeView], base: &str) -> Option<String> {
-    let mut complete = true;
-    let text = build_calendar("Tickets", None, |out| {
-        // Several parts may be for one showtime, and entries with the same UID would replace each other.
-        let mut written = std::collections::BTreeSet::new();
-        let mut views: Vec<_> = views.iter().filter(|view| written.insert(view.showtime.id)).collect();
-        // Some calendars open only the first entry, which must not be a cancelled one.
-        views.sort_by_key(|view| !has_valid_tickets(order, view.showtime.id));
-        for view in views {
-            complete &= write_entry(state, order, view, base, out).is_some();
-        }
-    });
-    complete.then_some(text)
+    // Several parts may be for one showtime, and entries with the same UID would replace each other.
+    let mut listed = std::collections::BTreeSet::new();
+    let mut views: Vec<_> = views.iter().filter(|view| listed.insert(view.showtime.id)).collect();
+    // Some calendars open only the first entry, which must not be a cancelled one.
+    views.sort_by_key(|view| !has_valid_tickets(order, view.showtime.id));
+    let entries: Option<Vec<_>> = views.into_iter().map(|view| order_entry(state, order, view, base)).collect();
+    Some(build_calendar("Tickets", None, entries?))
 }
 
 #[cfg(test)]
@@ -161,6 +159,14 @@ mod tests {
     #[test]
     fn timestamps_have_no_separators() {
         assert_eq!(utc_timestamp(1_798_135_199_999), "20261224T175959Z");
+    }
+
+    #[test]
+    fn text_is_escaped_and_folded_between_characters() {
+        let long = "ä€𝄞x".repeat(40);
+        let text = build_calendar("Test", Some(&format!("a;b,c\\d\r\ne\nf\u{7}{long}")), []);
+        assert!(text.ends_with("\r\n") && text.split("\r\n").all(|line| line.len() <= 75));
+        assert!(text.replace("\r\n ", "").contains(&format!("X-WR-CALNAME:a\\;b\\,c\\\\d\\ne\\nf{long}\r\n")));
     }
 
     #[test]

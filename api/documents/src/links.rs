@@ -1,7 +1,9 @@
 //! Finds web and e-mail addresses in the text that staff write.
 
-/// Punctuation that may follow an address without being part of it.
-const TRAILING_PUNCTUATION: &str = ".,;:!?]}'’‘”“»«…";
+use linkify::{LinkFinder, LinkKind};
+
+/// Typographic marks around an address, which linkify takes for a part of it.
+const MARKS: [char; 11] = ['’', '‘', '‚', '”', '“', '„', '»', '«', '›', '‹', '…'];
 const SCHEMES: [&str; 4] = ["https://", "http://", "mailto:", "tel:"];
 
 /// An address, with the text around it.
@@ -20,7 +22,7 @@ fn is_host(text: &str) -> bool {
 }
 
 fn is_email_address(text: &str) -> bool {
-    let is_name = |name: &str| !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "._+-".contains(c));
+    let is_name = |name: &str| !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "._+-'".contains(c));
     text.split_once('@').is_some_and(|(name, host)| is_name(name) && is_host(host))
 }
 
@@ -39,33 +41,14 @@ pub fn target(address: &str) -> Option<String> {
     }
 }
 
-/// Cuts off the punctuation after an address. A closing bracket stays if the address has opened it.
-fn without_punctuation(mut address: &str) -> &str {
-    let mut unopened = address.matches(')').count().saturating_sub(address.matches('(').count());
-    loop {
-        address = address.trim_end_matches(|c| TRAILING_PUNCTUATION.contains(c));
-        match address.strip_suffix(')').filter(|_| unopened > 0) {
-            Some(shorter) => (address, unopened) = (shorter, unopened - 1),
-            None => return address,
-        }
-    }
-}
-
 /// The first address that begins with `https://`, `http://` or `www.`, or is an e-mail address.
 pub fn find(text: &str) -> Option<FoundLink<'_>> {
-    let is_boundary = |c: char| c.is_whitespace() || c.is_control() || "<>\"".contains(c);
-    let mut word_start = 0;
-    for piece in text.split_inclusive(is_boundary) {
-        let word = piece.trim_end_matches(is_boundary);
-        let scheme_at = ["https://", "http://"].iter().filter_map(|scheme| word.find(scheme)).min();
-        let (opening, rest) = word.split_at(scheme_at.or_else(|| word.find(char::is_alphanumeric)).unwrap_or(0));
-        let label = without_punctuation(rest);
-        let is_address = scheme_at.is_some() || has_prefix(label, "www.") || is_email_address(label);
-        if let Some(url) = target(label).filter(|_| is_address) {
-            let (before, from) = text.split_at(word_start + opening.len());
-            return Some(FoundLink { before, label, url, after: from.split_at(label.len()).1 });
-        }
-        word_start += piece.len();
-    }
-    None
+    LinkFinder::new().url_must_have_scheme(false).links(text).find_map(|link| {
+        let opened = link.as_str().trim_start_matches(MARKS);
+        let label = opened.trim_end_matches(|c: char| MARKS.contains(&c) || ".,;:!?".contains(c));
+        let is_web = ["https://", "http://", "www."].iter().any(|start| has_prefix(label, start));
+        let url = target(label).filter(|_| is_web || *link.kind() == LinkKind::Email)?;
+        let (before, from) = text.split_at(link.end() - opened.len());
+        Some(FoundLink { before, label, url, after: from.split_at(label.len()).1 })
+    })
 }

@@ -20,7 +20,7 @@ pub fn patched<T: Serialize + DeserializeOwned>(current: &T, patch: Value) -> Re
     let mut cleared = Vec::new();
     collect_cleared(&patch, "", &mut cleared);
     let mut merged = serde_json::to_value(current).map_err(|_| Kind::Internal.problem())?;
-    apply_merge_patch(&mut merged, patch);
+    json_patch::merge(&mut merged, &patch);
     let required = |pointer: &str| Problem::malformed("body", pointer, "this member is required, so it cannot be null");
     parse_value(merged).map_err(|(pointer, detail)| {
         let missing = detail.strip_prefix("missing field `").and_then(|rest| rest.split('`').next());
@@ -44,22 +44,4 @@ fn collect_cleared(patch: &Value, at: &str, cleared: &mut Vec<String>) {
 /// Deserializes a field that may be absent but must not be null.
 pub(crate) fn given<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<Option<T>, D::Error> {
     T::deserialize(from).map(Some)
-}
-
-pub fn apply_merge_patch(target: &mut Value, patch: Value) {
-    let Value::Object(patch) = patch else {
-        *target = patch;
-        return;
-    };
-    if !target.is_object() {
-        *target = Value::Object(Map::new());
-    }
-    let Some(target) = target.as_object_mut() else { return };
-    for (field, value) in patch {
-        if value.is_null() {
-            target.remove(&field);
-        } else {
-            apply_merge_patch(target.entry(field).or_insert(Value::Null), value);
-        }
-    }
 }

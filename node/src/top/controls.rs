@@ -1,8 +1,9 @@
 //! Key handling for `usher top`: selects a node, asks for confirmation before acting on it, and shows the outcome. No
 //! I/O.
 
+use crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
+
 use super::meter::Node;
-use crate::terminal::Key;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ActionKind {
@@ -64,15 +65,20 @@ impl Controls {
         self.prompt = Prompt::Outcome(outcome);
     }
 
-    pub(super) fn press(&mut self, key: Key, nodes: &[Node]) -> Step {
+    pub(super) fn press(&mut self, key: KeyEvent, nodes: &[Node]) -> Step {
+        if key == KeyEvent::new(KeyCode::Char('c'), KeyModifiers::CONTROL) {
+            return Step::Quit;
+        }
+        // Alt-y is no yes.
+        let key = if (key.modifiers - KeyModifiers::SHIFT).is_empty() { key.code } else { KeyCode::Null };
         match (std::mem::take(&mut self.prompt), key) {
-            (Prompt::Confirming(action, _), Key::Char('y' | 'Y')) => {
+            (Prompt::Confirming(action, _), KeyCode::Char('y' | 'Y')) => {
                 self.prompt = Prompt::Acting;
                 return Step::Act(action);
             }
             // Any other key means no.
             (Prompt::Confirming(..), _) => {}
-            (_, Key::Char('q')) => return Step::Quit,
+            (_, KeyCode::Char('q')) => return Step::Quit,
             // Ignore keys while an action is running, so that only one runs at a time.
             (Prompt::Acting, _) => self.prompt = Prompt::Acting,
             (Prompt::Keys | Prompt::Outcome(_), _) => self.choose(key, nodes),
@@ -80,18 +86,19 @@ impl Controls {
         Step::Stay
     }
 
-    fn choose(&mut self, key: Key, nodes: &[Node]) {
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other keys do nothing")]
+    fn choose(&mut self, key: KeyCode, nodes: &[Node]) {
         let Some((at, node)) = nodes.iter().enumerate().find(|(_, node)| node.id == self.selected) else { return };
         let mut select = |at: usize| self.selected.clone_from(&nodes.get(at).unwrap_or(node).id);
         match key {
-            Key::Up | Key::Char('k') => select(at.saturating_sub(1)),
-            Key::Down | Key::Char('j') => select(at + 1),
-            Key::Char('d') if node.state == "drained" => {
+            KeyCode::Up | KeyCode::Char('k') => select(at.saturating_sub(1)),
+            KeyCode::Down | KeyCode::Char('j') => select(at + 1),
+            KeyCode::Char('d') if node.state == "drained" => {
                 self.prompt = confirmation_prompt(ActionKind::Resume, node, nodes);
             }
-            Key::Char('d') => self.prompt = confirmation_prompt(ActionKind::Drain, node, nodes),
-            Key::Char('t') => self.prompt = confirmation_prompt(ActionKind::TransferLeadership, node, nodes),
-            Key::Char(_) | Key::Other => {}
+            KeyCode::Char('d') => self.prompt = confirmation_prompt(ActionKind::Drain, node, nodes),
+            KeyCode::Char('t') => self.prompt = confirmation_prompt(ActionKind::TransferLeadership, node, nodes),
+            _ => {}
         }
     }
 }
@@ -133,7 +140,7 @@ mod tests {
         });
         let mut controls = Controls::default();
         controls.sync_selection(&nodes);
-        let steps = keys.chars().map(|key| controls.press(Key::Char(key), &nodes));
+        let steps = keys.chars().map(|key| controls.press(KeyCode::Char(key).into(), &nodes));
         let acts = steps.filter_map(|step| if let Step::Act(act) = step { Some((act.kind, act.node)) } else { None });
         (acts.collect(), controls.prompt)
     }
@@ -145,6 +152,14 @@ mod tests {
         }
         assert_eq!(press_keys("kdy"), (vec![(ActionKind::Drain, "a".to_owned())], Prompt::Acting));
         assert_eq!(press_keys("jdydy").0, [(ActionKind::Resume, "b".to_owned())], "one action at a time");
+    }
+
+    #[test]
+    fn ctrl_c_quits_and_alt_y_confirms_nothing() {
+        for (key, modifiers, step) in [('c', KeyModifiers::CONTROL, Step::Quit), ('y', KeyModifiers::ALT, Step::Stay)] {
+            let mut controls = Controls { prompt: press_keys("d").1, ..Controls::default() };
+            assert_eq!(controls.press(KeyEvent::new(KeyCode::Char(key), modifiers), &[]), step);
+        }
     }
 
     #[test]

@@ -16,6 +16,7 @@ use std::time::Duration;
 
 use clap::Args;
 use client::{RestError, StopSignals};
+use crossterm::event::KeyEvent;
 use futures_util::stream::{self, FuturesUnordered};
 use futures_util::{Stream, StreamExt};
 use serde_json::json;
@@ -23,7 +24,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use tokio::time::{Instant, MissedTickBehavior, interval, interval_at};
 
 use crate::cli::Globals;
-use crate::terminal::{self, AlternateScreen, Key, Keyboard, Screen};
+use crate::terminal::{self, AlternateScreen, Keyboard, Screen};
 use controls::{Controls, Step};
 use meter::{Meter, Summary};
 use source::StatusSource;
@@ -147,7 +148,7 @@ async fn show(
     }
 }
 
-async fn next_key(keyboard: Option<&mut Keyboard>) -> Option<Key> {
+async fn next_key(keyboard: Option<&mut Keyboard>) -> Option<KeyEvent> {
     match keyboard {
         Some(keyboard) => keyboard.next_key().await,
         None => std::future::pending().await,

@@ -24,7 +24,7 @@ fn entry<'a>(public_event: &'a PublicEvent, showing: &'a PublicShowtime, base: &
         showtime: &showtime.details,
         venue: &showing.venue.details,
         title: &event.title,
-        description: vec![&event.summary, &showtime.details.reason],
+        description: vec![event.summary.to_string(), showtime.details.reason.to_string()],
         category: &event.category,
         is_cancelled: false,
         url: format!("{base}{}", public_event.path),
@@ -36,11 +36,8 @@ fn organization_calendar(name: &str, events: &[PublicEvent], base: &str, epoch: 
         events.iter().flat_map(|public_event| public_event.showtimes.iter().map(move |s| (public_event, s))).collect();
     showings.sort_by_key(|(_, s)| std::cmp::Reverse(s.showtime.details.starts_at_ms));
     showings.truncate(SHOWTIMES_MAX);
-    build_calendar("Programme", Some(name), |out| {
-        for (public_event, showing) in showings.iter().rev() {
-            entry(public_event, showing, base, epoch).write(out);
-        }
-    })
+    let entries = showings.into_iter().rev().map(|(public_event, showing)| entry(public_event, showing, base, epoch));
+    build_calendar("Programme", Some(name), entries)
 }
 
 #[utoipa::path(get, path = "/api/v1/organizations/{organization}/events.ics", tag = "Programme",

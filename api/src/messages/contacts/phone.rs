@@ -1,5 +1,7 @@
 //! Converts phone numbers as people type them to international form (ITU-T E.164). A number without a country code
 //! belongs to the venue's country. Its length is checked, but not whether it exists.
+//!
+//! The crate `phonenumber` (0.3.10) would send texts to wrong numbers: it drops the 0 of +39 06 and the 8 of +7 812.
 
 use std::ops::RangeInclusive;
 

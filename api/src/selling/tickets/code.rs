@@ -140,13 +140,15 @@ pub fn encode(tokens: &Tokens, organization: OrganizationId, claims: &CodeClaims
     let signature = signer.sign(&bytes)?;
     bytes.extend_from_slice(&signature);
     let mut text = PREFIX.to_owned();
-    base45(bytes.get(PREFIX.len()..)?, &mut text);
+    text += &base45::encode(bytes.get(PREFIX.len()..)?);
     Some(text)
 }
 
 /// Parses a code without verifying it. Returns `None` if it is malformed.
 pub fn parse(text: &str) -> Option<SignedCode> {
-    let bytes = from_base45(text.trim().strip_prefix(PREFIX)?)?;
+    let encoded = text.trim().strip_prefix(PREFIX)?;
+    // The decoder accepts a last pair that is out of range, which would give one code several spellings.
+    let bytes = base45::decode(encoded).ok().filter(|bytes| base45::encode(bytes) == encoded)?;
     let (claims, signature) = bytes.split_first_chunk::<CLAIMS_LEN>()?;
     let claims = CodeClaims::parse(claims)?;
     Some(SignedCode { claims, message: claims.bytes(), signature: signature.try_into().ok()? })
@@ -173,42 +175,4 @@ impl SignedCode {
             .filter_map(|(derived_keys, number)| public_key(derived_keys, organization, number))
             .any(|key| UnparsedPublicKey::new(&ED25519, key).verify(&self.message, &self.signature).is_ok())
     }
-}
-
-/// The base45 alphabet (RFC 9285), which is that of a QR code's alphanumeric mode.
-pub const BASE45_ALPHABET: &[u8; 45] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
-
-pub fn base45(bytes: &[u8], out: &mut String) {
-    for pair in bytes.chunks(2) {
-        let (mut value, char_count) = match *pair {
-            [high, low] => (u32::from(high) << 8 | u32::from(low), 3),
-            [one] => (u32::from(one), 2),
-            _ => continue,
-        };
-        for _ in 0..char_count {
-            out.extend(BASE45_ALPHABET.get(value as usize % 45).map(|character| char::from(*character)));
-            value /= 45;
-        }
-    }
-}
-
-/// Decodes base45. Returns `None` for an invalid character, an impossible or excessive length, or a value out of range.
-pub fn from_base45(text: &str) -> Option<Vec<u8>> {
-    if text.len() > (CLAIMS_LEN + SIGNATURE_LEN).div_ceil(2) * 3 {
-        return None;
-    }
-    let mut out = Vec::with_capacity(text.len() * 2 / 3);
-    for group in text.as_bytes().chunks(3) {
-        let mut value = 0_u32;
-        for character in group.iter().rev() {
-            let digit = BASE45_ALPHABET.iter().position(|known| known == character)?;
-            value = value * 45 + u32::try_from(digit).ok()?;
-        }
-        match group.len() {
-            3 => out.extend_from_slice(&u16::try_from(value).ok()?.to_be_bytes()),
-            2 => out.push(u8::try_from(value).ok()?),
-            _ => return None,
-        }
-    }
-    Some(out)
 }

@@ -1,6 +1,6 @@
 //! Tests JSON merge patches, and the JSON pointers in their errors.
 
-use api::internals::http::patch::{apply_merge_patch, patched};
+use api::internals::http::patch::patched;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
@@ -54,8 +54,6 @@ fn merge_patch_follows_the_rfc() {
         (json!({"a": [1, 2]}), json!({"a": [3]}), json!({"a": [3]})),
         (json!({"a": 1}), json!({"a": {"b": null, "c": 1}}), json!({"a": {"c": 1}})),
     ] {
-        let mut document = before;
-        apply_merge_patch(&mut document, patch);
-        assert_eq!(document, after);
+        assert_eq!(patched(&before, patch).unwrap(), after);
     }
 }

@@ -5,9 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use api::WallClock;
 use api::internals::http::tokens::Tokens;
-use api::internals::selling::tickets::code::{
-    BASE45_ALPHABET, CodeClaims, PREFIX, Subject, base45, encode, from_base45, parse, public_keys,
-};
+use api::internals::selling::tickets::code::{CodeClaims, PREFIX, Subject, encode, parse, public_keys};
 use aws_lc_rs::signature::{ED25519, UnparsedPublicKey};
 use booking::ids::{OrganizationId, ShowtimeId, TicketId};
 use raft::ManualClock;
@@ -22,18 +20,16 @@ fn claim(key: u16) -> CodeClaims {
     CodeClaims { key, subject: Subject::Ticket(TicketId(0x1234_5678_9abc), ShowtimeId(0xdef0)), generation: 2 }
 }
 
-/// The examples of RFC 9285, section 4.
+/// That of RFC 9285, and of a QR code's alphanumeric mode.
+const BASE45_ALPHABET: &[u8; 45] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
+
 #[test]
-fn base45_matches_rfc_9285() {
-    for (bytes, text) in [(&b"AB"[..], "BB8"), (b"Hello!!", "%69 VD92EX0"), (b"base-45", "UJCLQE7W581"), (b"", "")] {
-        let mut out = String::new();
-        base45(bytes, &mut out);
-        assert_eq!((out.as_str(), from_base45(text).unwrap().as_slice()), (text, bytes));
-    }
-    assert_eq!(from_base45("QED8WEX0").unwrap(), b"ietf!");
-    for bad in ["A", "GGW", "::", "ab8", "BB8A"] {
-        assert_eq!(from_base45(bad), None, "{bad}");
-    }
+fn a_code_has_one_spelling() {
+    let text = encode(&tokens(), ORGANIZATION, &claim(0)).unwrap();
+    let start = &text[..text.len() - 2];
+    let endings = BASE45_ALPHABET.iter().flat_map(|first| BASE45_ALPHABET.map(|second| [*first, second]));
+    let parsed = endings.filter_map(|ending| parse(&format!("{start}{}", str::from_utf8(&ending).unwrap())));
+    assert_eq!(parsed.count(), 256, "one ending for each value of the last byte");
 }
 
 #[test]
@@ -101,12 +97,11 @@ fn doors_accept_codes_of_every_valid_secret() {
 #[test]
 fn tampered_and_malformed_codes_are_rejected() {
     let text = encode(&tokens(), ORGANIZATION, &claim(0)).unwrap();
-    let bytes = from_base45(text.strip_prefix(PREFIX).unwrap()).unwrap();
+    let bytes = base45::decode(text.strip_prefix(PREFIX).unwrap()).unwrap();
     for at in 0..bytes.len() {
         let mut changed = bytes.clone();
         changed[at] ^= 1;
-        let mut text = PREFIX.to_owned();
-        base45(&changed, &mut text);
+        let text = format!("{PREFIX}{}", base45::encode(&changed));
         assert!(parse(&text).is_none_or(|read| !read.is_signed_by(&tokens(), ORGANIZATION, 0)), "byte {at}");
     }
     for bad in ["", "USHER1:", "https://example.org", &text[..text.len() - 3], &format!("{text}000"), &text[7..]] {
