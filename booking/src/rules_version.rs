@@ -268,3 +268,7 @@ pub const NETWORK_LIMITS: u32 = 13;
 pub const DEVICE_SIGN_OUTS: u32 = 13;
 /// A lost order whose refund was donated is restored with the donation, even if it has no tickets left.
 pub const LOST_DONATIONS: u32 = 13;
+/// The character set of a bank's files is remembered.
+pub const BANK_CHARSETS: u32 = 13;
+/// An import brings debts, gift vouchers and people who have only a name, and completes its earlier orders.
+pub const WHOLE_IMPORTS: u32 = 13;

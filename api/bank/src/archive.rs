@@ -42,7 +42,7 @@ fn damaged() -> Error {
 }
 
 /// Calls `on_file` with the name and content of each file.
-fn for_each_file(bytes: &[u8], mut on_file: impl FnMut(String, &[u8])) -> Result<(), Error> {
+pub(crate) fn for_each_file(bytes: &[u8], mut on_file: impl FnMut(String, &[u8])) -> Result<(), Error> {
     let too_large = |what: String| Error::new(format!("The ZIP archive holds {what}: export a shorter period."));
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| damaged())?;
     if archive.len() > FILES_MAX {
@@ -85,7 +85,7 @@ pub(crate) fn read(
     builder: &mut StatementBuilder,
 ) -> Result<(), Error> {
     let (mut files, mut failures) = (Vec::new(), Vec::new());
-    for_each_file(bytes, |name, content| match decoding::text(content, currency) {
+    for_each_file(bytes, |name, content| match decoding::text(content, choices.charset.as_deref()) {
         Ok(text) => files.push((FileKind::of(&text), name, text.into_owned())),
         Err(error) => failures.push((name, error)),
     })?;

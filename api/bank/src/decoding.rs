@@ -1,12 +1,10 @@
 //! Decodes a file's bytes to text, numbers its lines, and gives helpful errors for the other file formats that banks
 //! offer.
-//!
-//! The code page is guessed rather than asked for. A wrong guess garbles accents in names, but never a date, an amount
-//! or a reference.
 
 use std::borrow::Cow;
 
-use encoding_rs::{Encoding, ISO_8859_15, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1250, WINDOWS_1252, WINDOWS_1254};
+use quick_xml::Reader;
+use quick_xml::events::Event;
 
 use crate::{Error, Format, mt940};
 
@@ -72,51 +70,33 @@ fn reject_other_text_formats(text: &str) -> Result<(), Error> {
         unsupported_format("an OFX file")
     } else if start.starts_with(b"!Type:") {
         unsupported_format("a QIF file")
-    } else if start.iter().filter(|byte| **byte < b'\t').count() * 50 > start.len() {
-        Error::new(format!("This is not a text file: {ADVICE}."))
     } else {
         return Ok(());
     })
 }
 
-/// Detects UTF-16 without a byte order mark, in which every other byte of digits and separators is zero.
-fn detect_utf16(head: &[u8]) -> Option<&'static Encoding> {
-    let is_zero_from = |first| head.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count() * 4 > head.len();
-    [(1, UTF_16LE), (0, UTF_16BE)].into_iter().find(|(first, _)| is_zero_from(*first)).map(|(_, encoding)| encoding)
+/// The character set that an XML declaration names, unless that is Unicode, which needs no name.
+fn declared_charset(bytes: &[u8]) -> Option<String> {
+    let Event::Decl(declaration) =
+        Reader::from_str(&String::from_utf8_lossy(head(bytes))).read_event().ok()?.into_owned()
+    else {
+        return None;
+    };
+    let label = declaration.encoding()?.ok()?.to_ascii_lowercase();
+    Some(label).filter(|label| !label.starts_with("utf"))
 }
 
-/// The legacy code page that the XML declaration names. `None` if there is no declaration, or it names UTF-8 or UTF-16.
-fn declared_encoding(head: &[u8]) -> Option<&'static Encoding> {
-    let declaration = head.trim_ascii_start().strip_prefix(b"<?xml")?.split(|byte| *byte == b'>').next()?;
-    let mut parts = declaration.split(|byte| b"\"'".contains(byte));
-    parts.find(|part| contains_ignore_case(part, "encoding"))?;
-    Encoding::for_label_no_replacement(parts.next()?).filter(|named| named.output_encoding() != UTF_8)
+/// Whether somebody has to say which character set a file is in.
+pub(crate) fn needs_charset(bytes: &[u8]) -> bool {
+    let decoded = || charset::decode(bytes, declared_charset(bytes).as_deref());
+    reject_binary_formats(bytes).is_ok()
+        && matches!(decoded(), Err(charset::Error::Invalid { .. } | charset::Error::Unsupported(_)))
 }
 
-fn guess_encoding(bytes: &[u8], currency: &str) -> &'static Encoding {
-    let head = head(bytes);
-    match currency {
-        // The Turkish words for "date" and "amount".
-        _ if contains_ignore_case(head, "tarih") || contains_ignore_case(head, "tutar") => WINDOWS_1254,
-        "TRY" => WINDOWS_1254,
-        "CZK" | "HUF" | "PLN" | "RON" => WINDOWS_1250,
-        // A4 is the euro sign in ISO 8859-15, which has no characters from 80 to 9F.
-        _ if bytes.contains(&0xa4) && !bytes.iter().any(|byte| (0x80..0xa0).contains(byte)) => ISO_8859_15,
-        _ => WINDOWS_1252,
-    }
-}
-
-/// Decodes a file. Valid UTF-8 is treated as such whatever the file declares, since text in another encoding is almost
-/// never valid UTF-8 by chance.
-pub(crate) fn text<'a>(bytes: &'a [u8], currency: &str) -> Result<Cow<'a, str>, Error> {
+pub(crate) fn text<'a>(bytes: &'a [u8], chosen: Option<&str>) -> Result<Cow<'a, str>, Error> {
     reject_binary_formats(bytes)?;
-    let head = head(bytes);
-    let encoding = detect_utf16(head)
-        .or_else(|| std::str::from_utf8(bytes).is_ok().then_some(UTF_8))
-        .or_else(|| declared_encoding(head))
-        .unwrap_or_else(|| guess_encoding(bytes, currency));
-    // A byte order mark overrides the detected encoding.
-    let (text, _, _) = encoding.decode(bytes);
+    let text = charset::decode(bytes, chosen.or(declared_charset(bytes).as_deref()))
+        .map_err(|error| Error::new(format!("The file cannot be read ({error}): {ADVICE}.")))?;
     reject_other_text_formats(&text)?;
     Ok(text)
 }

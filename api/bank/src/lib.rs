@@ -7,6 +7,7 @@
 //! - `accounts`: IBANs and BICs
 //! - `qr`: the content of the QR code for banking apps
 //! - `decoding`: turning a file's bytes into text, and rejecting unsupported formats
+//! - `charset_sample`: the words by which staff can tell a file's character set
 //! - `camt`: statements in ISO 20022 XML
 //! - `csv`: statements in CSV
 //! - `mt940`: statements in SWIFT MT940
@@ -27,6 +28,7 @@ mod accounts;
 mod amounts;
 mod archive;
 mod camt;
+mod charset_sample;
 mod columns;
 mod csv;
 mod dates;
@@ -41,6 +43,7 @@ mod references;
 mod statement_builder;
 
 pub use accounts::{bic, grouped, iban, may_be_account};
+pub use charset_sample::charset_sample;
 pub use columns::{Column, ColumnMapping, Columns, Role};
 pub use dates::DateOrder;
 pub use likeness::{DAYS_APART_MAX, Likeness, Listing, Origin};
@@ -94,11 +97,14 @@ pub struct Balance {
     pub amount: i128,
 }
 
-/// What staff have said about a CSV file. Other formats ignore it.
+/// What staff have said about a file.
 #[derive(Debug, Clone, Default)]
 pub struct Choices {
+    /// For a file that has a [`charset_sample`].
+    pub charset: Option<String>,
+    /// For a CSV file.
     pub mapping: Option<ColumnMapping>,
-    /// For a file in which no date shows it.
+    /// For a CSV file in which no date shows it.
     pub date_order: Option<DateOrder>,
 }
 
@@ -218,7 +224,8 @@ pub fn read_with(
     if decoding::is_archive(bytes) {
         archive::read(bytes, &currency, choices, &mut builder)?;
     } else {
-        read_text(&decoding::text(bytes, &currency)?, &currency, choices, &BatchDetails::default(), &mut builder)?;
+        let text = decoding::text(bytes, choices.charset.as_deref())?;
+        read_text(&text, &currency, choices, &BatchDetails::default(), &mut builder)?;
     }
     Ok(builder.finish())
 }

@@ -7,17 +7,8 @@ use crate::Location;
 /// The messages are written for the person who uploaded the plan.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    #[error("the charset {0:?} is not supported: save the file as UTF-8")]
-    UnsupportedCharset(String),
-    /// The bytes are invalid in an encoding other than UTF-8.
-    #[error("the file is not encoded in {encoding}: save it as UTF-8")]
-    WrongEncoding { encoding: &'static str },
-    /// `line` is the number of the line with the first invalid byte.
-    #[error(
-        "line {line}: the file is not in UTF-8. Save it as \"CSV UTF-8\", or say which code page it is in, such as \
-         charset=windows-1252 for Excel's plain CSV in Western Europe"
-    )]
-    NotUtf8 { line: u32 },
+    #[error(transparent)]
+    Charset(#[from] charset::Error),
     /// The text is not JSON.
     #[error(transparent)]
     JsonSyntax(serde_json::Error),

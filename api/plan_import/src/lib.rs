@@ -1,7 +1,6 @@
 //! Reads seating plans from JSON and CSV, generates simple ones, and exports them. Every input is first converted to
 //! the industry's open plan format, and from there to a [`ParsedPlan`] with a list of warnings.
 //!
-//! - `encoding`: decodes the bytes of a file
 //! - `json`, `csv`, `generate`: produce the open format from JSON, from a table, or from the description of a simple
 //!   hall
 //! - `json_size`: refuses JSON that is too large, before it is parsed
@@ -13,7 +12,6 @@
 
 pub mod csv;
 mod diagnostics;
-pub mod encoding;
 mod error;
 pub mod export;
 pub mod generate;
@@ -33,3 +31,15 @@ pub use error::Error;
 pub use import::ParsedPlan;
 pub use labels::stored_plan_warnings;
 pub use open_format::RawPlan;
+
+/// How ZIP archives (xlsx, ods, numbers) and Excel's older format (xls) begin.
+const WORKBOOK_SIGNATURES: [&[u8]; 2] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0"];
+
+/// The text of an uploaded file. `charset` comes from the request's media type.
+pub fn decode<'a>(bytes: &'a [u8], charset: Option<&str>) -> Result<std::borrow::Cow<'a, str>, Error> {
+    if WORKBOOK_SIGNATURES.iter().any(|signature| bytes.starts_with(signature)) {
+        let detail = "this file is a workbook or an archive. Save the sheet as \"CSV UTF-8\", and send that";
+        return Err(Location::Pointer(String::new()).error(detail));
+    }
+    Ok(charset::decode(bytes, charset)?)
+}

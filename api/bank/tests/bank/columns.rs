@@ -6,7 +6,7 @@ use crate::samples::SAMPLES;
 use crate::{IBAN, REFERENCE, amounts, notices, read, read_in, sample, texts, unreadable};
 
 fn read_mapped(file: impl AsRef<[u8]>, roles: &[Option<Role>]) -> Statement {
-    let choices = bank::Choices { mapping: Some(ColumnMapping { roles: roles.to_vec() }), date_order: None };
+    let choices = bank::Choices { mapping: Some(ColumnMapping { roles: roles.to_vec() }), ..bank::Choices::default() };
     bank::read_with(file.as_ref(), "EUR", &|_| Some(2), &choices).unwrap()
 }
 
@@ -82,7 +82,7 @@ fn other_layouts_give_the_one_credit() {
         b"Date;Text;Amount;Art\n31.12.26;Ada, two;5;Einnahme\n31.12.26;b;7;Ausgabe\n",
     ];
     for file in files {
-        let statement = read(file);
+        let statement = crate::read_as("iso-8859-15", "EUR", file).unwrap();
         assert_eq!((amounts(&statement), texts(&statement)), (vec![500], vec!["Ada, two"]), "{statement:?}");
         assert_eq!((&*statement.credits[0].booked.to_string(), statement.unreadable.len()), ("2026-12-31", 0));
     }

@@ -14,7 +14,7 @@ fn date_order_is_detected_from_the_whole_file() {
         error_message(table("13/04/26;a;1\n04/13/26;b;1"))
             .starts_with("Line 2 has the day before the month, but line 3")
     );
-    let choices = bank::Choices { mapping: None, date_order: Some(bank::DateOrder::MonthFirst) };
+    let choices = bank::Choices { date_order: Some(bank::DateOrder::MonthFirst), ..bank::Choices::default() };
     let chosen = bank::read_with(table("03/04/26;a;1").as_bytes(), "USD", &|_| Some(2), &choices).unwrap();
     assert_eq!((chosen.credits[0].booked.to_string(), chosen.notices), ("2026-03-04".into(), vec![]));
 }

@@ -20,13 +20,20 @@ const CODE: u64 = 0x0a_1b2c_3d4e;
 const REFERENCE: &str = "RF0918DJRFAE";
 const IBAN: &str = "DE89370400440532013000";
 
+/// Reads a file whose character set, if that is not Unicode, is Windows-1252.
 fn read_in(currency: &str, file: impl AsRef<[u8]>) -> Result<Statement, Error> {
-    bank::read(file.as_ref(), currency, |code| match code {
+    read_as("windows-1252", currency, file)
+}
+
+fn read_as(charset: &str, currency: &str, file: impl AsRef<[u8]>) -> Result<Statement, Error> {
+    let decimals = |code: &str| match code {
         "EUR" | "CHF" | "GBP" | "TRY" | "USD" => Some(2),
         "JPY" => Some(0),
         "KWD" => Some(3),
         _ => None,
-    })
+    };
+    let choices = bank::Choices { charset: Some(charset.to_owned()), ..bank::Choices::default() };
+    bank::read_with(file.as_ref(), currency, &decimals, &choices)
 }
 
 fn read(file: impl AsRef<[u8]>) -> Statement {

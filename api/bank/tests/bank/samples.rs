@@ -3,7 +3,7 @@
 
 use bank::references_in;
 
-use crate::{CODE, IBAN, REFERENCE, amounts, read, read_in, sample};
+use crate::{CODE, IBAN, REFERENCE, amounts, read, read_as, sample};
 
 const PAYER: &str = "Jürgen Müßig";
 /// Each sample's file name, currency, first payer, that payer's IBAN, and number of pending entries.
@@ -36,7 +36,8 @@ pub(crate) const SAMPLES: [(&str, &str, &str, &str, usize); 22] = [
 fn every_sample_export_is_parsed() {
     for (name, currency, payer, iban, pending) in SAMPLES {
         // Only the British files do not name their currency.
-        let statement = read_in("GBP", sample(name)).unwrap();
+        let charset = if currency == "TRY" { "windows-1254" } else { "windows-1252" };
+        let statement = read_as(charset, "GBP", sample(name)).unwrap();
         assert_eq!(amounts(&statement), [4_500, 123_450], "{name}");
         assert_eq!((statement.debits, statement.pending, statement.unreadable), (1, pending, vec![]), "{name}");
         let first = &statement.credits[0];
@@ -66,11 +67,28 @@ fn overlapping_exports_agree_and_identical_transfers_differ() {
 }
 
 #[test]
-fn utf_16_is_read_without_a_byte_order_mark() {
+fn utf_16_is_read_with_its_mark() {
     for name in ["n26.csv", "camt-053-08.xml"] {
         let text = String::from_utf8(sample(name)).unwrap();
         for bytes in [u16::to_le_bytes, u16::to_be_bytes] {
-            assert_eq!(read(text.encode_utf16().flat_map(bytes).collect::<Vec<_>>()), read(&text), "{name}");
+            let marked: Vec<u8> = "\u{feff}"
+                .encode_utf16()
+                .chain(text.trim_start_matches('\u{feff}').encode_utf16())
+                .flat_map(bytes)
+                .collect();
+            assert_eq!(read(marked), read(&text), "{name}");
         }
     }
+}
+
+#[test]
+fn a_character_set_is_declared_or_asked_for() {
+    let unasked = |name| bank::read(&sample(name), "EUR", |_| Some(2));
+    assert_eq!(unasked("camt-053-02.xml").unwrap().credits[0].payer, PAYER);
+    assert!(unasked("sparkasse.csv").unwrap_err().to_string().contains("not in UTF-8"));
+    for name in ["camt-053-02.xml", "n26.csv"] {
+        assert_eq!(bank::charset_sample(&sample(name)), None, "{name}");
+    }
+    let file = b"Datum;W\xe4hrung;Name\n1.3.26;EUR;B\xe4r\n2.3.26;EUR;\xa3ukasz Dvo\xf8\xe1k";
+    assert_eq!(bank::charset_sample(file).unwrap(), b"W\xe4hrung, \xa3ukasz Dvo\xf8\xe1k");
 }

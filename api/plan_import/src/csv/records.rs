@@ -7,7 +7,7 @@ use std::borrow::Cow;
 
 use super::line_error;
 use crate::Error;
-use crate::encoding::count_line_breaks;
+use charset::count_line_breaks;
 
 /// The most fields in a record: the column limit of spreadsheet programs.
 const FIELDS_MAX: usize = 16_384;

@@ -3,7 +3,7 @@
 
 use booking::catalogue::plans::Plan;
 use booking::ids::{OrganizationId, PlanId, VenueId};
-use plan_import::{Error, ParsedPlan, csv, encoding, export, generate, json};
+use plan_import::{Error, ParsedPlan, csv, export, generate, json};
 
 fn assigned(plan: ParsedPlan) -> Plan {
     plan.assign(PlanId(1), OrganizationId(1), VenueId(1))
@@ -36,11 +36,11 @@ fn assert_round_trip(plan: &Plan) {
 }
 
 pub(crate) fn json_plan(bytes: &[u8]) -> Option<Plan> {
-    parse_and_check(|| json::parse(&encoding::decode(bytes, None)?))
+    parse_and_check(|| json::parse(&plan_import::decode(bytes, None)?))
 }
 
 pub(crate) fn csv_plan(bytes: &[u8]) -> Option<Plan> {
-    parse_and_check(|| csv::parse(&encoding::decode(bytes, None)?, "Hall"))
+    parse_and_check(|| csv::parse(&plan_import::decode(bytes, None)?, "Hall"))
 }
 
 /// Fuzzes the generator of simple halls, with the input as its JSON request body.

@@ -22,7 +22,7 @@ use axum::extract::State as AxumState;
 use booking::catalogue::plans::{Plan, attribute};
 use booking::command::{DeletePlan, ImportPlan};
 use booking::ids::{OrganizationId, PlanId, VenueId};
-use plan_import::{ParsedPlan, csv, encoding, generate, json};
+use plan_import::{ParsedPlan, csv, generate, json};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -180,7 +180,7 @@ pub(crate) fn view(plan: &Plan, id: Option<PlanId>, warnings: Option<Vec<String>
         `focal_point` of the plan. Unknown members are kept.\n\nAlso accepts CSV (`Content-Type: text/csv`) with \
         commas, semicolons or tabs. The first line names the columns: `section`, `row`, `seat`, `x`, `y`, `category`, \
         `attributes`, `area`, `capacity`, `id`. Each further line is a seat or an area. Files can be in UTF-8, \
-        UTF-16, or the encoding given as `charset`.\n\nA plan has up to 16 MiB and 100,000 places, and no two places \
+        UTF-16 with its mark, or the `charset` in `Content-Type`.\n\nA plan has up to 16 MiB and 100,000 places, and no two places \
         with the same label. Names that differ only in case, spaces or Unicode form are treated as one. Seats are \
         ordered by position, or by number if they have none. `warnings` lists everything that was changed. If a plan \
         is refused, `pointer` (in CSV: `line` and `column`) says where it is wrong. A node reads two plans at a time \
@@ -203,7 +203,7 @@ pub(crate) async fn create(
     let (body, charset) = (request.body.clone(), request.charset().map(str::to_owned));
     let name = query.name.unwrap_or_else(|| "Seating plan".to_owned());
     let parse = move || {
-        let text = encoding::decode(&body, charset.as_deref())?;
+        let text = plan_import::decode(&body, charset.as_deref())?;
         if csv { csv::parse(&text, &name) } else { json::parse(&text) }
     };
     import_or_preview(&app, &request, venue, query.preview.then_some(PreviewJson::from_plan), parse).await

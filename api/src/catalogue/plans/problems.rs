@@ -12,17 +12,16 @@ impl From<Error> for Problem {
         let detail = error.to_string();
         let invalid_plan = |pointer: &str| Kind::InvalidPlan.detail(detail.clone()).with("pointer", pointer);
         match error {
-            Error::UnsupportedCharset(_) => Kind::UnsupportedMediaType.detail(detail),
+            Error::Charset(charset::Error::Unsupported(_)) => Kind::UnsupportedMediaType.detail(detail),
             Error::JsonSyntax(_) => Self::malformed("body", "", &detail),
             Error::JsonShape { plan_pointer, source } => {
                 let location = Location::Pointer(format!("{plan_pointer}{}", pointer(source.path())));
                 location.error(&user_message(&source.inner().to_string())).into()
             }
-            Error::WrongEncoding { .. } => invalid_plan(""),
+            Error::Charset(charset::Error::Binary) => invalid_plan(""),
             Error::Invalid { location: Location::Pointer(pointer), .. } => invalid_plan(&pointer),
-            Error::NotUtf8 { line } | Error::Invalid { location: Location::Line(line, ""), .. } => {
-                invalid_plan("").with("line", line)
-            }
+            Error::Charset(charset::Error::Invalid { line, .. })
+            | Error::Invalid { location: Location::Line(line, ""), .. } => invalid_plan("").with("line", line),
             Error::Invalid { location: Location::Line(line, column), .. } => {
                 invalid_plan("").with("line", line).with("column", column)
             }

@@ -133,6 +133,7 @@ pub(crate) async fn set(AxumState(app): AxumState<App>, request: WriteRequest) -
     let fingerprint = u64::from_str_radix(&body.fingerprint, 16)
         .map_err(|_| Problem::malformed("body", "/fingerprint", "expected the fingerprint from a preview"))?;
     check(&body.roles)?;
-    let mapping = ColumnMapping { roles: body.roles.iter().map(|role| role.name().into()).collect() };
+    let mapping =
+        ColumnMapping { roles: body.roles.iter().map(|role| role.name().into()).collect(), ..ColumnMapping::default() };
     app.commit(&request, organization, SetColumnMapping { organization, fingerprint, mapping }).await?.ok(&body)
 }

@@ -3,6 +3,7 @@
 //! `reading`, `columns`, `questions`, `planning`, `doubts` and `invoice_numbers`. Matching credits to orders is in
 //! `booking::finance::bank_transfers`, and the file formats are in the `bank` crate.
 
+mod charsets;
 pub(crate) mod columns;
 pub(crate) mod corrections;
 pub(crate) mod credits;

@@ -23,6 +23,8 @@ pub(crate) enum DateOrderJson {
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct Answers {
+    /// For a file whose preview has a `charset`, such as `windows-1252`. An import remembers it for this bank.
+    pub(super) charset: Option<String>,
     /// A column mapping in place of the saved one: a `BankColumnRole` for each column, separated by commas
     pub(super) roles: Option<String>,
     /// Those of the `unsigned_lines` whose money left the account, separated by commas, or `none`

@@ -11,6 +11,7 @@ use jiff::tz::TimeZone;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::charsets::{self, CharsetJson};
 use super::columns::{self, ColumnsJson, RoleJson};
 use super::planning::{self, Line, LineBuilder};
 use super::questions::{Answers, QuestionsJson};
@@ -175,6 +176,7 @@ pub(super) struct Contents {
 pub(super) struct Reading {
     pub(super) result: Result<Contents, bank::Error>,
     pub(super) columns: Option<ColumnsJson>,
+    pub(super) charset: Option<CharsetJson>,
 }
 
 fn columns_of(result: &Result<bank::Statement, bank::Error>) -> Option<&bank::Columns> {
@@ -193,11 +195,20 @@ pub(super) fn read(
     let mapping = roles.map(|roles| columns::mapping(roles.split(',')).ok_or_else(unknown_role)).transpose()?;
     let currency = super::account_currency(state, organization).to_string();
     let decimals = |code: &str| u8::try_from(decimal_places(code.parse().ok()?)).ok();
-    let read_as = |mapping| {
-        bank::read_with(file, &currency, &decimals, &bank::Choices { mapping, date_order: answers.date_order() })
+    let read_in = |charset: Option<&str>, mapping| {
+        let choices = bank::Choices { charset: charset.map(str::to_owned), mapping, date_order: answers.date_order() };
+        bank::read_with(file, &currency, &decimals, &choices)
     };
+    let charset = bank::charset_sample(file).map(|sample| {
+        // The key must not depend on the answer, so the headings are always read alike.
+        let fingerprint = columns_of(&read_in(Some(charsets::WESTERN), None)).map_or(0, |columns| columns.fingerprint);
+        CharsetJson::new(state, organization, fingerprint, &sample, answers.charset.as_deref())
+    });
+    let charset = charset.transpose()?;
+    let read_as = |mapping| read_in(charset.as_ref().and_then(|charset| charset.chosen.as_deref()), mapping);
     let recognised = read_as(None);
     let saved = columns_of(&recognised).and_then(|columns| state.column_mapping(organization, columns.fingerprint));
+    let saved = saved.filter(|saved| !saved.roles.is_empty());
     let mapping = mapping.or_else(|| columns::mapping(saved?.roles.iter().map(|role| &**role)));
     let fallback = columns_of(&recognised).cloned();
     let result = if mapping.is_some() { read_as(mapping) } else { recognised };
@@ -215,7 +226,7 @@ pub(super) fn read(
             summary.until = Some(credits::day(period.last_day_ms));
         }
     }
-    Ok(Reading { result, columns })
+    Ok(Reading { result, columns, charset })
 }
 
 /// A day in the future is a mistake, which must not vouch for the months up to it.

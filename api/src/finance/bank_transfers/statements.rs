@@ -14,6 +14,7 @@ use booking::{Added, State, rules_version};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::charsets::CharsetJson;
 use super::columns::ColumnsJson;
 use super::credits::{self, OrderNameJson};
 use super::doubts::DoubtJson;
@@ -155,7 +156,7 @@ async fn record_period(
 #[utoipa::path(post, path = "/api/v1/bank-statements", tag = "Desk and books", summary = "Import a bank statement",
     description = "CAMT, MT940 or CSV, or a ZIP archive of such files, up to 10 MB. Credits pay the orders whose \
         references or invoice numbers they have. Those that were imported before change nothing. A file whose preview \
-        has `questions` is refused with the reason `statement-in-doubt` until they are answered.",
+        has `questions`, or a `charset` that is not chosen, is refused with the reason `statement-in-doubt` until they are answered.",
     params(Answers),
     request_body(content = String, content_type = "application/octet-stream"),
     responses((status = 200, description = "What became of its entries", body = ImportJson)))]
@@ -169,10 +170,18 @@ pub(crate) async fn import(
     let answers: Answers = request.query()?;
     let work = move || {
         let reading = read(&state, organization, &file, &answers, now_ms)?;
+        if reading.charset.as_ref().is_some_and(CharsetJson::is_open) {
+            let detail = "the file is not in UTF-8: send its character set, such as `charset=windows-1252`";
+            return Err(Kind::Conflict.detail(detail).with_reason("statement-in-doubt"));
+        }
         let contents = reading.result.map_err(|error| Kind::RuleViolated.detail(error.to_string()))?;
-        answers.check(&contents.questions).map(|()| contents)
+        answers.check(&contents.questions).map(|()| (contents, reading.charset))
     };
-    let Contents { lines, mut summary, period, .. } = app.finance.report_pool.run(work).await??;
+    let (Contents { lines, mut summary, period, .. }, charset) = app.finance.report_pool.run(work).await??;
+    if let Some(command) = charset.and_then(|charset| charset.to_remember) {
+        // If the rules refuse it, staff are only asked again.
+        Box::pin(app.cluster.propose(organization, request.command_request(idempotency::minted(), command))).await?;
+    }
     let lines = Arc::new(lines);
     let (imported, index) = Box::pin(import_lines(&app, &request, organization, &lines)).await?;
     let index = Box::pin(record_period(&app, &request, organization, period)).await?.unwrap_or(index);
@@ -219,6 +228,9 @@ pub(crate) struct PreviewJson {
     /// Only for CSV files.
     #[serde(skip_serializing_if = "Option::is_none")]
     columns: Option<ColumnsJson>,
+    /// Only for a file that is neither in UTF-8 nor in UTF-16 with its mark, and does not name its character set.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    charset: Option<CharsetJson>,
 }
 
 fn preview_lines(state: &State, lines: &[Line], imported: &Imported) -> Vec<LineJson> {
@@ -254,12 +266,22 @@ pub(crate) async fn preview(
     let answers: Answers = request.query()?;
     let ((state, index), file, now_ms) = (current_state(&app).await?, request.body.clone(), app.cluster.now_ms());
     let work = move || {
-        let Reading { result, columns } = read(&state, organization, &file, &answers, now_ms)?;
+        let Reading { result, columns, charset } = read(&state, organization, &file, &answers, now_ms)?;
+        if charset.as_ref().is_some_and(CharsetJson::is_open) {
+            return Ok(PreviewJson { charset, ..PreviewJson::default() });
+        }
         let Contents { lines, mut summary, questions, .. } = match result {
             Ok(statement) => statement,
-            Err(error) if columns.is_none() => return Err(Kind::RuleViolated.detail(error.to_string())),
+            Err(error) if columns.is_none() && charset.is_none() => {
+                return Err(Kind::RuleViolated.detail(error.to_string()));
+            }
             Err(error) => {
-                return Ok(PreviewJson { refusal: Some(error.to_string()), columns, ..PreviewJson::default() });
+                return Ok(PreviewJson {
+                    refusal: Some(error.to_string()),
+                    columns,
+                    charset,
+                    ..PreviewJson::default()
+                });
             }
         };
         let batches = plan(&state, organization, &lines);
@@ -276,6 +298,7 @@ pub(crate) async fn preview(
             questions,
             lines: preview_lines(&after, &lines, &imported),
             columns,
+            charset,
         })
     };
     Ok(ApiResponse::ok(&app.finance.report_pool.run(work).await??)?.at_index(index))

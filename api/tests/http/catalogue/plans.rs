@@ -219,7 +219,6 @@ async fn plans_are_read_in_various_encodings() {
     let wrapped = json!({"id": 7, "name": "Hall", "layout": plan()}).to_string();
     for (name, body) in [
         ("a mark", format!("\u{feff}{form}").into_bytes()),
-        ("UTF-16", utf16(&form)),
         ("UTF-16 with a mark", utf16(&format!("\u{feff}{form}"))),
         ("another program's answer", wrapped.into_bytes()),
     ] {

@@ -196,7 +196,7 @@ async fn unusual_tables_give_their_credits() {
         ),
         (b"Number,Date,Amount,Memo\n,16/03/2024,17,WEST, A   KEY\n,17/03/2024,-3.10,BAKERY\n", &[1_700]),
         (b"Buchungstag;Valutadatum;Verwendungszweck;Betrag\n07.03;07.03.24;SVWZ+KEY;18,00\n", &[1_800]),
-        (b"Buchungstag;Buchungsdetails;Betrag (\xa4)\n08.03.2024;KEY;\xa4 19,00\n", &[1_900]),
+        ("Buchungstag;Buchungsdetails;Betrag (€)\n08.03.2024;KEY;€ 19,00\n".as_bytes(), &[1_900]),
     ];
     for (file, amounts) in cases {
         let preview = shop.preview(file).await;
@@ -206,4 +206,36 @@ async fn unusual_tables_give_their_credits() {
         assert_eq!(read.cloned().collect::<Value>(), expected.collect::<Value>(), "{preview}");
         assert_eq!(counts(&shop.import(file).await), format!("unmatched {}", amounts.len()));
     }
+}
+
+#[tokio::test]
+async fn a_character_set_is_asked_for_once_for_each_bank() {
+    let shop = Shop::open().await;
+    let send = async |path: &str, file: &[u8]| upload(&shop.node, &shop.node.key, path, file.to_vec()).await;
+    let polish = b"Date;Payer;Description;Amount\n2024-03-11;\xa3ukasz Dvo\xf8\xe1k;Tickets;+46.50\n";
+    let asked = shop.preview(&polish[..]).await;
+    assert_eq!(json!([asked["summary"], asked["charset"]["chosen"], asked["lines"]]), json!([null, null, []]));
+    assert_eq!(asked["charset"]["readings"][1], json!({ "charset": "windows-1250", "sample": "Łukasz Dvořák" }));
+    assert_eq!(
+        send("/bank-statements?outgoing=none", polish).await.problem(409, "conflict")["reason"],
+        "statement-in-doubt"
+    );
+    send("/bank-statements?charset=klingon", polish).await.problem(400, "malformed-request");
+    assert!(shop.credits().await.is_empty());
+
+    send("/bank-statements?outgoing=none&charset=windows-1250", polish).await.expect(200);
+    let remembered = shop.preview(&polish[..]).await;
+    assert_eq!(
+        json!([remembered["lines"][0]["payer"], remembered["columns"]["saved"]]),
+        json!(["Łukasz Dvořák", false])
+    );
+    let mapping =
+        json!({ "fingerprint": remembered["columns"]["fingerprint"], "roles": ["date", "payer", "text", "amount"] });
+    shop.node.staff("PUT", "/api/v1/bank-statement-columns", &mapping).await.expect(200);
+    assert_eq!(shop.preview(&polish[..]).await["charset"]["chosen"], "windows-1250");
+
+    let unicode = shop.preview("Date;Payer;Description;Amount\n2024-03-12;Jörg Bär;Tickets;+9.00\n").await;
+    assert_eq!(json!([unicode["lines"][0]["payer"], unicode["charset"]]), json!(["Jörg Bär", null]));
+    let other_bank = shop.preview(&b"Datum;Name;Text;Betrag\n12.03.2024;J\x9arg B\x8ar;Karten;+9,00\n"[..]).await;
+    assert!(other_bank["charset"]["chosen"].is_null() && other_bank["summary"].is_null(), "{other_bank}");
 }

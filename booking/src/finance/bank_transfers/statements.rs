@@ -73,11 +73,13 @@ impl Credit {
     }
 }
 
-/// What the columns of a bank's CSV files mean.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+/// How a bank's files are read.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ColumnMapping {
     /// The name of each column's role, in the order of the columns.
     pub roles: Vec<Box<str>>,
+    /// The character set of those that are not in Unicode.
+    pub charset: Added<Box<str>, 13>,
 }
 
 pub(crate) fn import(state: &mut State, cx: &mut Context, actor: Actor, c: &ImportStatement) -> Result<(), Rejection> {
@@ -163,14 +165,22 @@ pub(super) fn complete(
 }
 
 /// Saves a column mapping, or removes it if it has no roles.
+/// Sets the character set if the command has one, and otherwise the roles.
 pub(crate) fn set_mapping(state: &mut State, cx: &mut Context, c: &SetColumnMapping) -> Result<(), Rejection> {
     require_organization(state, c.organization)?;
     text::count("columns", c.mapping.roles.len(), 0, limits::STATEMENT_COLUMNS_MAX)?;
     for role in &c.mapping.roles {
         text::at_most("role", role, limits::LABEL_CHARS_MAX)?;
     }
+    text::at_most("charset", c.mapping.charset.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
     let (mappings, key) = (&mut state.bank.mappings, (c.organization, c.fingerprint));
-    if c.mapping.roles.is_empty() {
+    let old = mappings.get(&key).map_or_default(|old| ColumnMapping::clone(old));
+    let mapping = if c.mapping.charset.is_some() {
+        ColumnMapping { charset: c.mapping.charset.clone(), ..old }
+    } else {
+        ColumnMapping { roles: c.mapping.roles.clone(), ..old }
+    };
+    if mapping == ColumnMapping::default() {
         mappings.remove(&mut cx.journal, key);
         return Ok(());
     }
@@ -178,7 +188,7 @@ pub(crate) fn set_mapping(state: &mut State, cx: &mut Context, c: &SetColumnMapp
     if saved >= limits::COLUMN_MAPPINGS_MAX && !mappings.contains(&key) {
         return Err(text::too_many("column mappings", limits::COLUMN_MAPPINGS_MAX));
     }
-    mappings.insert(&mut cx.journal, key, Arc::new(c.mapping.clone()));
+    mappings.insert(&mut cx.journal, key, Arc::new(mapping));
     Ok(())
 }
 

@@ -1,7 +1,7 @@
 //! Tests how errors from a plan import become error responses, with a JSON pointer or a line number.
 
 use api::internals::http::problem::{Kind, Problem};
-use plan_import::{csv, encoding, json};
+use plan_import::{csv, json};
 
 fn error_pointer(body: &str) -> String {
     let problem = Problem::from(json::parse(body).unwrap_err());
@@ -41,8 +41,11 @@ fn csv_and_encoding_errors_have_a_line() {
     let problem = Problem::from(csv::parse("section,row,seat,category\nS,A,,B\n", "Hall").unwrap_err());
     assert_eq!((problem.kind(), problem.message()), (Kind::InvalidPlan, "line 2, seat: a value is missing"));
     assert_eq!(fields(&problem), [Some("".into()), Some(2.into()), Some("seat".into())]);
-    let problem = Problem::from(encoding::decode(b"a\n\xe9", None).unwrap_err());
+    let problem = Problem::from(plan_import::decode(b"a\n\xe9", None).unwrap_err());
     assert_eq!((problem.kind(), fields(&problem)), (Kind::InvalidPlan, [Some("".into()), Some(2.into()), None]));
-    let problem = Problem::from(encoding::decode(b"x", Some("klingon")).unwrap_err());
+    for workbook in [b"PK\x03\x04\xe9", b"\xd0\xcf\x11\xe0\xe9"] {
+        assert!(plan_import::decode(workbook, Some("windows-1252")).unwrap_err().to_string().contains("workbook"));
+    }
+    let problem = Problem::from(plan_import::decode(b"x", Some("klingon")).unwrap_err());
     assert_eq!(problem.kind(), Kind::UnsupportedMediaType);
 }

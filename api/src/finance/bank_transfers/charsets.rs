@@ -1,0 +1,74 @@
+//! The character set of a statement that is not in Unicode. Staff choose it once for each bank.
+
+use booking::command::SetColumnMapping;
+use booking::finance::bank_transfers::statements::ColumnMapping;
+use booking::ids::OrganizationId;
+use booking::{Added, State, rules_version};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::http::problem::Problem;
+
+/// It has a letter for every byte, so any file can be read in it.
+pub(super) const WESTERN: &str = "windows-1252";
+const OFFERED: [&str; 8] = [
+    WESTERN,
+    "windows-1250",
+    "macintosh",
+    "windows-1254",
+    "windows-1251",
+    "windows-1253",
+    "windows-1257",
+    "iso-8859-15",
+];
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = BankCharsetReading)]
+struct ReadingJson {
+    charset: String,
+    /// Some of the file's names, as this character set reads them.
+    sample: String,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = BankCharset)]
+pub(super) struct CharsetJson {
+    /// The query's `charset`, or else that of the last import from this bank. Without it, the file is not read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) chosen: Option<String>,
+    readings: Vec<ReadingJson>,
+    /// Remembers a new choice.
+    #[serde(skip)]
+    pub(super) to_remember: Option<SetColumnMapping>,
+}
+
+impl CharsetJson {
+    /// `fingerprint` tells one bank's files from another's.
+    pub(super) fn new(
+        state: &State,
+        organization: OrganizationId,
+        fingerprint: u64,
+        sample: &[u8],
+        answer: Option<&str>,
+    ) -> Result<Self, Problem> {
+        charset::decode(b"", answer).map_err(|error| Problem::malformed("query", "charset", &error.to_string()))?;
+        let saved = state.column_mapping(organization, fingerprint).and_then(|mapping| mapping.charset.as_deref());
+        let chosen = answer.or(saved);
+        let reading = |label: &str| {
+            let sample = charset::decode(sample, Some(label)).ok()?.into_owned();
+            Some(ReadingJson { charset: label.to_owned(), sample })
+        };
+        let other = chosen.filter(|label| !OFFERED.contains(label));
+        let is_new = chosen != saved && state.follows(rules_version::BANK_CHARSETS);
+        let mapping = ColumnMapping { charset: Added(chosen.map(Box::from)), ..ColumnMapping::default() };
+        Ok(Self {
+            chosen: chosen.map(str::to_owned),
+            readings: OFFERED.into_iter().chain(other).filter_map(reading).collect(),
+            to_remember: is_new.then_some(SetColumnMapping { organization, fingerprint, mapping }),
+        })
+    }
+
+    pub(super) fn is_open(&self) -> bool {
+        self.chosen.is_none()
+    }
+}
