@@ -78,10 +78,12 @@ pub fn payment_label(key: &RowKey, locale: Locale) -> &'static str {
     }
 }
 
-pub fn posting_label(kind: PostingKind, locale: Locale) -> &'static str {
+pub fn posting_label(state: &State, kind: PostingKind, locale: Locale) -> &'static str {
     let labels = locale.labels();
+    let only_adds = |order| state.order(order)?.exchange_behind(kind).filter(|exchange| exchange.tickets.is_empty());
     match kind {
         PostingKind::Sale(_) => labels.sale,
+        PostingKind::Exchange(order, _) if only_adds(order).is_some() => labels.sale,
         PostingKind::Exchange(..) => labels.exchange,
         PostingKind::Surplus(_) => labels.payment_without_tickets,
         PostingKind::Refund(..) => labels.refund,
@@ -102,6 +104,7 @@ pub fn posting_label(kind: PostingKind, locale: Locale) -> &'static str {
         PostingKind::Float => labels.safe,
         PostingKind::CardDifference => labels.card_difference,
         PostingKind::GiftVoided(_) => labels.gift_voucher_voided,
+        PostingKind::GiftImported(_) => labels.gift_voucher_imported,
         PostingKind::GiftReplaced(_) => labels.gift_voucher_replaced,
         PostingKind::Chargeback(_) | PostingKind::ChargebackSetOff(..) => labels.chargeback,
         PostingKind::ProviderFee => labels.provider_fees,

@@ -31,17 +31,22 @@ impl NamedJson {
     }
 }
 
-/// Refuses a buyer whose address is known only under other names, unless their `answer` leaves no doubt.
+/// Refuses a buyer whose address is known only under other names, unless their `answer` leaves no doubt. A caller who
+/// wants to be asked is also asked about a buyer without a name.
 pub(crate) fn ask_who(
     state: &State,
     caller: &Caller,
     organization: OrganizationId,
-    (buyer, answer): (&Buyer, IfNameDiffers),
+    (buyer, answer): (&Buyer, Option<IfNameDiffers>),
 ) -> Result<(), Problem> {
     let (email, all) = (&*buyer.email, state.customers_by_email(organization, &buyer.email));
-    if answer == IfNameDiffers::OtherPerson || !state.name_differs(organization, email, &buyer.name) {
+    let is_named = state.customers_by_email(organization, email).any(|customer| !customer.details.name.is_empty());
+    let is_unnamed = answer == Some(IfNameDiffers::Ask) && buyer.name.is_empty() && is_named;
+    if answer == Some(IfNameDiffers::OtherPerson)
+        || !(is_unnamed || state.name_differs(organization, email, &buyer.name))
+    {
         return Ok(());
-    } else if answer == IfNameDiffers::SamePerson {
+    } else if answer == Some(IfNameDiffers::SamePerson) {
         let unclear = Kind::Conflict.detail("several people have this address: give the name of one of them");
         return if state.is_shared_address(organization, email) {
             Err(unclear.with_reason("name-needed"))

@@ -177,7 +177,7 @@ async fn command(app: &App, request: &WriteRequest) -> Result<Reserve, Problem> 
     if let Some(answer) = if_name_differs.filter(|_| customer.is_none()) {
         let state = app.read(Consistency::Linearizable).await?;
         if ![hold].into_iter().chain(moves).any(|id| state.is_reserved_for(id, &buyer)) {
-            household::ask_who(&state, &request.caller, organization, (&buyer, answer))?;
+            household::ask_who(&state, &request.caller, organization, (&buyer, Some(answer)))?;
         }
     }
     Ok(Reserve {

@@ -209,6 +209,7 @@ pub(crate) fn tick_box(state: &mut State, cx: &mut Context, order: &Order, answe
     let (organization, email) = (order.organization, &order.buyer.email);
     let must_match = state.follows(rules_version::OWN_RECORDS);
     let customer = matching::choose(state.customers_by_email(organization, email), &order.buyer.name, must_match);
+    let customer = customer.filter(|customer| !must_match || customer.details.is_described_by(&order.buyer.name));
     let Some(customer) = customer.cloned() else { return };
     // A teacher cannot answer for the school, whose marketing goes to its main address.
     let is_main = customer.details.emails.first().is_some_and(|main| text::is_same_address(main, email));

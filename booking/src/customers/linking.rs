@@ -109,7 +109,7 @@ pub(crate) fn link(
         }
         return Some(id);
     };
-    let is_own = || known.details.may_have_name(&buyer.name) || !state.follows(rules_version::OWN_RECORDS);
+    let is_own = || known.details.is_described_by(&buyer.name) || !state.follows(rules_version::OWN_RECORDS);
     if by == EnteredBy::Staff && known.details.would_absorb(buyer) && is_own() {
         update(state, cx, known.id, |customer| drop(customer.details.absorb(&typed())));
         refusals::recall(state, cx, known.id);

@@ -105,9 +105,14 @@ impl CustomerDetails {
         is_same_name(&self.name, name) || greeted.chain([titled.clone()]).any(|own| is_same_name(&own, name))
     }
 
+    /// Whether what a buyer of this name gives belongs on the record. Without a name, it may be a housemate's.
+    pub(super) fn is_described_by(&self, name: &str) -> bool {
+        self.is_institution || self.name.is_empty() || self.has_name(name)
+    }
+
     /// An institution's orders have the names of its people.
     pub(super) fn may_have_name(&self, name: &str) -> bool {
-        self.is_institution || self.name.is_empty() || name.is_empty() || self.has_name(name)
+        name.is_empty() || self.is_described_by(name)
     }
 
     pub(super) fn number_key(&self) -> Option<u128> {

@@ -214,7 +214,7 @@ impl Batch<'_> {
         let number = journal.invoice_number(id, posting).unwrap_or_else(|| entry_number(id));
         let is_allowed = |c: char| c.is_ascii_alphanumeric() || "$&%*+-/".contains(c);
         let number = number.chars().map(|c| if is_allowed(c) { c } else { '-' }).collect();
-        let label = labels::posting_label(posting.kind, Locale::for_language(Some("de")));
+        let label = labels::posting_label(journal.state, posting.kind, Locale::for_language(Some("de")));
         let online = posting.tenders.iter().find(|tender| tender.method == Method::Online);
         let references = journal.booking_references(posting);
         let about = (posting.correction.as_ref().map(|correction| &*correction.reason))

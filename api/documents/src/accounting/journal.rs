@@ -164,7 +164,7 @@ impl<'a> Journal<'a> {
             | Account::CardDifferences
             | Account::Chargebacks
             | Account::ProviderFees
-            | Account::ProviderPayouts => labels::posting_label(kind, self.locale),
+            | Account::ProviderPayouts => labels::posting_label(self.state, kind, self.locale),
         }
     }
 
@@ -195,7 +195,7 @@ impl<'a> Journal<'a> {
             vec![
                 Cell::DateTime(at.clone()),
                 Cell::Text(entry_number(id)),
-                text(Some(labels::posting_label(posting.kind, self.locale))),
+                text(Some(labels::posting_label(state, posting.kind, self.locale))),
                 posting.kind.order().map_or(Cell::Empty, |order| Cell::Text(order.to_string())),
                 text(Some(self.account_label(line.account, posting.kind))),
                 Cell::Text(description),

@@ -55,17 +55,9 @@ pub(crate) struct TillPostingJson<'a> {
     rounding: i64,
 }
 
-fn adds_tickets(state: &State, kind: PostingKind) -> bool {
-    let PostingKind::Exchange(order, nth) = kind else { return false };
-    let exchange = state.order(order).and_then(|order| order.exchanges().get(usize::from(nth)));
-    exchange.is_some_and(|exchange| exchange.tickets.is_empty())
-}
-
 fn label(state: &State, posting: &Posting, locale: Locale) -> &'static str {
-    if adds_tickets(state, posting.kind) {
-        locale.labels().sale
-    } else if posting.kind != PostingKind::Float {
-        labels::posting_label(posting.kind, locale)
+    if posting.kind != PostingKind::Float {
+        labels::posting_label(state, posting.kind, locale)
     } else if (posting.by_method(Method::Cash) > 0) == posting.correction.is_none() {
         locale.labels().float_from_safe
     } else {

@@ -25,6 +25,7 @@ use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::Id;
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
+use crate::selling::orders::view::OrderViewer;
 use crate::selling::{orders, waitlist};
 
 /// Send exactly one of the fields.
@@ -36,6 +37,8 @@ pub(crate) struct ContactBody {
     /// text messages. A number that has replied STOP is tried again.
     #[schema(value_type = Option<String>, max_length = 64)]
     phone: Option<Box<str>>,
+    /// `true` tries the present number again after it has replied STOP.
+    resume: Option<bool>,
     /// Show notifications in this browser.
     subscribe: Option<SubscriptionBody>,
     /// The `endpoint` of a browser that should no longer show notifications.
@@ -69,7 +72,7 @@ struct KeysBody {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Contact)]
 struct ContactJson {
-    /// Phone number for text messages.
+    /// Phone number for text messages. At a shared address, the buyer sees only its last digits.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     phone: Option<Box<str>>,
@@ -138,9 +141,9 @@ fn must_offer(app: &App, channel: Channel, pointer: &str, channel_name: &str) ->
 
 impl ContactBody {
     /// Converts the body to the single change that it requests.
-    fn into_change(self, app: &App, showtime: Option<ShowtimeId>) -> Result<ContactChange, Problem> {
+    fn into_change(self, app: &App, id: ContactId, showtime: Option<ShowtimeId>) -> Result<ContactChange, Problem> {
         match self {
-            Self { phone: Some(input), subscribe: None, unsubscribe: None } => {
+            Self { phone: Some(input), resume: None, subscribe: None, unsubscribe: None } => {
                 if input.trim().is_empty() {
                     return Ok(ContactChange::Phone(None));
                 }
@@ -148,15 +151,21 @@ impl ContactBody {
                 parse_phone(app, &app.cluster.state(), showtime, &input, "/phone")
                     .map(|phone| ContactChange::Phone(Some(phone)))
             }
-            Self { phone: None, subscribe: Some(browser), unsubscribe: None } => {
+            Self { phone: None, resume: Some(true), subscribe: None, unsubscribe: None } => {
+                let phone = app.cluster.state().sms_phone(id).map(Box::from);
+                Ok(ContactChange::Phone(Some(
+                    phone.ok_or_else(|| violation("/resume", "there is no number to try again"))?,
+                )))
+            }
+            Self { phone: None, resume: None, subscribe: Some(browser), unsubscribe: None } => {
                 must_offer(app, Channel::Push, "/subscribe", "notifications")?;
                 browser.to_subscription(app).map(|browser| ContactChange::AddBrowser(Box::new(browser)))
             }
-            Self { phone: None, subscribe: None, unsubscribe: Some(endpoint) } => {
+            Self { phone: None, resume: None, subscribe: None, unsubscribe: Some(endpoint) } => {
                 Ok(ContactChange::RemoveBrowser(PushSubscription::id_for_endpoint(&endpoint)))
             }
             Self { .. } => {
-                Err(Problem::malformed("body", "", "expected exactly one of phone, subscribe and unsubscribe"))
+                Err(Problem::malformed("body", "", "expected exactly one of phone, resume, subscribe and unsubscribe"))
             }
         }
     }
@@ -170,7 +179,7 @@ async fn change_contact(
     organization: Option<OrganizationId>,
     tenant: OrganizationId,
 ) -> Result<ApiResponse, Problem> {
-    let change = request.json::<ContactBody>()?.into_change(app, showtime)?;
+    let change = request.json::<ContactBody>()?.into_change(app, id, showtime)?;
     if let (ContactChange::Phone(Some(_)), None) = (&change, organization) {
         // The number may belong to someone else, so the message rate limit applies.
         request.limit_message_rate(app)?;
@@ -183,8 +192,12 @@ async fn change_contact(
         app.cluster.propose(tenant, request.command_request(idempotency::minted(), lift)).await?.accepted()?;
     }
     let written = app.write(request, tenant, ChangeContact { id, organization, change }).await?;
-    let contact = app.cluster.state().contact(id).cloned();
-    let (phone, browsers) = contact.map_or_default(|current| (current.phone.clone(), current.browsers.len()));
+    let state = app.cluster.state();
+    let (mut phone, browsers) =
+        state.contact(id).map_or_default(|current| (current.phone.clone(), current.browsers.len()));
+    if let (ContactId::Order(order), None) = (id, organization) {
+        phone = state.order(order).and_then(|order| orders::view::text_messages_to(&state, order, OrderViewer::Buyer));
+    }
     written.ok(&ContactJson { phone, browsers })
 }
 

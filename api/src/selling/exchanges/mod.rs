@@ -18,9 +18,11 @@ use utoipa::ToSchema;
 
 use super::orders::balance::ReturnedJson;
 use super::orders::paying::{PaymentBody, Seller, parse_payment};
+use super::orders::payments::usual_payout;
 use super::orders::view::{OrderJson, OrderViewer, view};
 use super::orders::{self, authorize_change, costs, wait_until_payable};
 use crate::app::App;
+use crate::finance::books::tenders::TenderJson;
 use crate::finance::gift_vouchers::{self, shop};
 use crate::finance::refunds::unusual;
 use crate::http::problem::{Kind, Problem};
@@ -106,6 +108,9 @@ struct PreviewJson {
     receipt: ReceiptJson,
     #[serde(skip_serializing_if = "Option::is_none")]
     returned: Option<ReturnedJson>,
+    /// How to pay `returned.to_pay_out` out the way that the tickets were paid; staff only.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    usual_payout: Vec<TenderJson>,
     /// The extras that would be left without a ticket. They are not part of the difference.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     extras: Vec<FollowingJson>,
@@ -238,6 +243,8 @@ pub(crate) async fn preview(
     let due = Money { amount: exchange.amounts.difference(), ..order.total };
     check_minimum(&app, tenant, (pays_online && due.amount > 0).then_some(due))?;
     let receipt = places::receipt_of_parts(&app.cluster.state(), due.currency, quote.new_parts())?;
+    let to_pay_out = if command.staff.is_some() { returned.to_pay_out } else { 0 };
+    let usual_payout = usual_payout(&app.cluster.state(), order, &exchange.tickets, to_pay_out);
     let returned = (due.amount < 0).then(|| ReturnedJson::new(returned, due.currency));
     let extras = quote.following_extras(&app.cluster.state()).into_iter().map(|extra| FollowingJson {
         name: extra.line.name.to_string(),
@@ -246,7 +253,7 @@ pub(crate) async fn preview(
         moves_to: extra.moves_to,
     });
     let amounts = AmountsJson::new(exchange.amounts, due.currency);
-    ApiResponse::ok(&PreviewJson { amounts, receipt, returned, extras: extras.collect() })
+    ApiResponse::ok(&PreviewJson { amounts, receipt, returned, usual_payout, extras: extras.collect() })
 }
 
 #[utoipa::path(delete, path = "/api/v1/orders/{order}/exchanges/{exchange}", tag = "Holds and orders",

@@ -253,7 +253,7 @@ pub(crate) async fn activate(AxumState(app): AxumState<App>, request: WriteReque
     };
     let Some(member) = member else { return ApiResponse::ok(&json()?) };
     request.limit_message_rate(&app)?;
-    let answer = member.if_name_differs.unwrap_or_default();
+    let answer = member.if_name_differs;
     let member = people::parse_buyer(&member)?;
     if json()?.open {
         household::ask_who(&app.cluster.state(), &request.caller, organization, (&member, answer))?;

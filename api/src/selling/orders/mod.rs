@@ -33,7 +33,7 @@ pub(crate) mod new_lines;
 pub(crate) mod options;
 pub(crate) mod paying;
 pub(crate) mod payment_status;
-mod payments;
+pub(crate) mod payments;
 pub(crate) mod reissuing;
 mod remote;
 pub(crate) mod reseating;
@@ -251,7 +251,7 @@ async fn ask_who(app: &App, caller: &Caller, order: &PlaceOrder, answer: Option<
         return Ok(());
     };
     app.cluster.linearizable().await?;
-    household::ask_who(&app.cluster.state(), caller, organization, (&order.buyer, answer.unwrap_or_default()))
+    household::ask_who(&app.cluster.state(), caller, organization, (&order.buyer, answer))
 }
 
 /// Waits until the provider has created the payment page, or for [`PAYMENT_PAGE_TIMEOUT`], and returns the order as it

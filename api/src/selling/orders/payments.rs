@@ -6,7 +6,7 @@ use booking::State;
 use booking::finance::books::tenders::{Method, Tender};
 use booking::finance::payments::list::OrderPayment;
 use booking::finance::payments::{OnlinePayment, OnlineState};
-use booking::ids::{ExchangeId, OrderId, PaymentId};
+use booking::ids::{ExchangeId, OrderId, PaymentId, TicketId};
 use booking::selling::orders::{Order, OrderState, Payment};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -14,6 +14,7 @@ use utoipa::ToSchema;
 use super::paying::{FREE, TRANSFER};
 use super::view::OrderViewer;
 use crate::app::App;
+use crate::finance::books::tenders::TenderJson;
 use crate::finance::merchants::method::STRIPE;
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
@@ -154,7 +155,12 @@ pub(super) fn add_provider_details(state: &State, order: &Order, payments: &mut 
     }
 }
 
-pub(super) fn first_payments<'a>(order: &'a Order, method: &'a str, viewer: OrderViewer) -> Vec<PaymentJson<'a>> {
+pub(super) fn first_payments<'a>(
+    state: Option<&State>,
+    order: &'a Order,
+    method: &'a str,
+    viewer: OrderViewer,
+) -> Vec<PaymentJson<'a>> {
     let amount = MoneyJson::new(order.first_total(), order.total.currency);
     let immediate = |method, kind| PaymentJson::captured(method, kind, amount);
     match &order.payment {
@@ -162,7 +168,11 @@ pub(super) fn first_payments<'a>(order: &'a Order, method: &'a str, viewer: Orde
         Payment::Comp => return vec![immediate("box_office", Some(KindJson::Comp))],
         Payment::Free => return vec![immediate(FREE, None)],
         Payment::Imported(number) => {
-            return vec![PaymentJson { reference: Some(Cow::Borrowed(number)), ..immediate("imported", None) }];
+            let debt = state.map_or(0, |state| state.imported_debt(order.id));
+            let money = |amount| MoneyJson::new(amount, order.total.currency);
+            let paid = PaymentJson::captured("imported", None, money(order.first_total() - debt));
+            let owed = (debt > 0).then(|| PaymentJson::captured("box_office", Some(KindJson::Invoice), money(debt)));
+            return [PaymentJson { reference: Some(Cow::Borrowed(number)), ..paid }].into_iter().chain(owed).collect();
         }
         Payment::Desk(paid) if paid.tenders.is_empty() => return vec![immediate("box_office", None)],
         Payment::Desk(paid) => {
@@ -222,4 +232,9 @@ pub(super) fn online_payment<'a>(order: &Order, online: &'a OnlinePayment, metho
         provider_order: None,
         exchange: order.exchange_order.as_ref().map(|exchange_order| exchange_order.exchange.id),
     }
+}
+
+pub(crate) fn usual_payout(state: &State, order: &Order, tickets: &[TicketId], amount: i64) -> Vec<TenderJson> {
+    let tenders = state.usual_payout(order, tickets, amount).into_iter();
+    tenders.map(|tender| TenderJson::without_reference(tender.method, tender.amount)).collect()
 }

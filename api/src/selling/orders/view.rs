@@ -20,7 +20,7 @@ use super::balance::BalanceJson;
 use super::exchanges::{self, ExchangeJson, ExchangePaymentJson};
 use super::history::{StepJson, is_for_buyers, step};
 use super::lines::{AdditionJson, LineJson, RefundedLineJson};
-use super::payments::{PaymentJson, add_provider_details, exchange_payments, first_payments};
+use super::payments::{PaymentJson, add_provider_details, exchange_payments, first_payments, usual_payout};
 use super::remote::{self, CreditedJson, GiftJson};
 use super::status::{NextSteps, OrderStatusJson};
 use super::waiver::WaiverJson;
@@ -121,6 +121,9 @@ pub(crate) struct RefundJson<'a> {
     /// True if the refund stays `pending` until staff pay it out.
     #[serde(skip_serializing_if = "Option::is_none")]
     to_pay_out: Option<bool>,
+    /// How to pay it out the way that its tickets were paid; staff only.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    usual_payout: Vec<TenderJson>,
     /// How staff paid the refund out.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     paid_out: Vec<TenderJson>,
@@ -353,6 +356,11 @@ pub(crate) fn refund<'a>(
         payout_reason: refund.payout_reason.as_deref().filter(|_| viewer == OrderViewer::Staff),
         asked_at: Time(refund.requested_at_ms),
         to_pay_out: (refund.state == RefundState::Due).then_some(true),
+        usual_payout: state
+            .filter(|_| viewer == OrderViewer::Staff && refund.state == RefundState::Due)
+            .map_or_default(|state| {
+                usual_payout(state, order, order.refunded_tickets(refund), state.refund_money_amount(order.id, refund))
+            }),
         charged_back: state
             .map(|state| state.refund_charged_back(order.id, refund.id))
             .filter(|amount| *amount > 0)
@@ -431,7 +439,9 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     let account = account_of(&state, order.id).map(|account| (account.mode, account.reference.clone()));
     let updated_at = Time(state.updated_at_ms(order));
     let hides_phone = !staff && has_phone_at_shared_address(&state, order);
-    let (text_messages_to, is_stopped) = text_messages(&state, order, hides_phone);
+    let text_messages_to = text_messages_to(&state, order, viewer).map(String::from);
+    let phone = state.sms_phone(ContactId::Order(order.id));
+    let is_stopped = phone.is_some_and(|number| state.has_stopped_texts(order.organization, number));
     let exchange_payment = exchanges::payment(app, &state, order);
     let lines = LineJson::of_order(app, &state, order, viewer);
     let receipt = receipt(&state, order, showtimes);
@@ -445,7 +455,8 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     let state = (staff || !is_plain(order)).then(read_state);
     let name = |by| state.as_ref().filter(|_| staff).and_then(|state| actor_name(state, by));
     let unless_zero = |amount| (amount != 0).then(|| MoneyJson::new(amount, order.total.currency));
-    let mut payments = first_payments(order, if account.is_some() { STRIPE } else { app.payment_method() }, viewer);
+    let provider = if account.is_some() { STRIPE } else { app.payment_method() };
+    let mut payments = first_payments(state.as_deref(), order, provider, viewer);
     payments.extend(state.iter().flat_map(|state| exchange_payments(app, state, order, viewer)));
     let for_staff = state.as_deref().filter(|_| staff);
     if let Some(state) = for_staff {
@@ -508,12 +519,12 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     if staff { json } else { OrderJson { transfer: json.transfer.map(TransferInstructions::with_qr_svg), ..json } }
 }
 
-/// The number that gets an order's text messages, and whether it has replied STOP.
-fn text_messages(state: &State, order: &Order, hides_phone: bool) -> (Option<String>, bool) {
-    let phone = state.sms_phone(ContactId::Order(order.id));
-    let last_digits = |number: &str| format!("…{}", number.get(number.len().saturating_sub(3)..).unwrap_or_default());
-    let shown = phone.map(|number| if hides_phone { last_digits(number) } else { number.to_owned() });
-    (shown, phone.is_some_and(|number| state.has_stopped_texts(order.organization, number)))
+/// The number that gets an order's text messages, as far as the viewer may see it.
+pub(crate) fn text_messages_to(state: &State, order: &Order, viewer: OrderViewer) -> Option<Box<str>> {
+    let number = state.sms_phone(ContactId::Order(order.id))?;
+    let last_digits = || format!("…{}", number.get(number.len().saturating_sub(3)..).unwrap_or_default());
+    let is_hidden = viewer != OrderViewer::Staff && has_phone_at_shared_address(state, order);
+    Some(if is_hidden { last_digits().into() } else { number.into() })
 }
 
 fn to_return(state: &State, order: &Order, viewer: OrderViewer) -> i64 {

@@ -318,7 +318,12 @@ async fn the_next_clerk_sees_what_was_left_and_takes_cash_only_in_a_till() {
         .await
         .expect(200);
     assert_eq!(sell_by("1-2", "cash").await.expect(409)["reason"], "till-required");
-    sell_by("1-3", "card").await.expect(201);
+    let by_card = id(&sell_by("1-3", "card").await.expect(201));
+    let posting = id(&get(node, &format!("/orders/{by_card}/payments")).await["items"][0]);
+    let to_cash = json!({ "reason": "It was cash", "tenders": [{ "method": "cash" }] });
+    let manager = invite_member(node, &node.key, &organization, "manager@example.org", "staff").await;
+    let changed = manager.request(node, "POST", &format!("/api/v1/postings/{posting}/method-changes"), &to_cash).await;
+    assert_eq!(changed.expect(409)["reason"], "sale-without-till");
 
     let current = clerk.request(node, "GET", "/api/v1/tills/current", &Value::Null).await.expect(200);
     let drawer = &current["drawers"][0];

@@ -3,8 +3,11 @@
 use std::sync::Arc;
 
 use api::PushConfig;
+use booking::command::Subscribe;
 use booking::ids::MessageId;
 use booking::messages::Message;
+use booking::messages::consent::SubscriptionId;
+use booking::{Payload as _, Request};
 use composer::Links;
 use raft::SystemClock;
 use serde_json::{Value, json};
@@ -212,4 +215,26 @@ async fn only_the_listed_countries_get_text_messages() {
     );
     let corrected = node.staff("PATCH", &path, &json!({"buyer": {"phone": abroad}})).await.expect(200);
     assert_eq!(corrected.get("text_messages_to"), None);
+}
+
+#[tokio::test]
+async fn at_a_shared_address_texts_are_resumed_without_showing_the_number() {
+    let (node, fixture) = start(|_| {}).await;
+    let (order, token) = sell(&node, &fixture, "0171 2345680").await;
+    let order = order.expect(201);
+    let housemate = json!({"name": "Ben", "emails": ["ada@example.org"], "household": order["customer"]});
+    node.staff("POST", "/api/v1/customers", &housemate).await.expect(201);
+    let organization = order["organization"].as_str().unwrap().parse().unwrap();
+    let stop = Subscribe { id: SubscriptionId::from_phone(organization, "+491712345680"), subscribed: false };
+    node.cluster.propose(organization, Request::from_node(stop.into_command())).await.unwrap();
+    let path = format!("/api/v1/orders/{}", id(&order));
+    let shown = async || {
+        let order = node.with_token(&token, "GET", &path, &Value::Null).await.expect(200);
+        json!([order["text_messages_to"], order["text_messages_stopped"]])
+    };
+    assert_eq!(shown().await, json!(["…680", true]));
+    let resumed = node.with_token(&token, "PATCH", &format!("{path}/contact"), &json!({"resume": true})).await;
+    assert_eq!(resumed.expect(200)["phone"], "…680");
+    assert_eq!(shown().await, json!(["…680", null]));
+    assert_eq!(node.staff("GET", &path, &Value::Null).await.expect(200)["text_messages_to"], "+491712345680");
 }

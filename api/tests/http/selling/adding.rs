@@ -36,3 +36,51 @@ async fn a_ticket_is_added_with_the_orders_code_and_waived_fees_and_is_owed_with
     body["holds"] = json!([id(&hold(json!({"places": ["1-4"]})).await)]);
     assert_eq!(call(node, "POST", &path, &body).await.expect(409)["reason"], "no-valid-ticket");
 }
+
+#[tokio::test]
+async fn added_tickets_are_a_sale_in_the_journal_and_go_back_the_way_that_they_were_paid() {
+    let node = &Node::start().await;
+    let fixture = Fixture::build(node).await;
+    let buying = async |places: &[&str], tenders: Value| {
+        let hold = node.staff("POST", &fixture.holds_path(), &json!({"places": places})).await.expect(201);
+        json!({"holds": [id(&hold)], "payment": {"method": "box_office", "tenders": tenders}})
+    };
+    let mixed = json!([{"method": "cash", "amount": 1_000}, {"method": "card"}]);
+    let path = format!(
+        "orders/{}",
+        id(&call(node, "POST", "orders", &buying(&["1-1", "1-2"], mixed).await).await.expect(201))
+    );
+    let more = buying(&["1-3", "1-4"], json!([{"method": "transfer"}])).await;
+    let tickets = call(node, "POST", &format!("{path}/exchanges"), &more).await.expect(201)["tickets"].take();
+    let journal = String::from_utf8(node.staff("GET", "/api/v1/ledger", &Value::Null).await.body).unwrap();
+    assert!(journal.contains("Sale") && !journal.contains("Exchange"), "{journal}");
+
+    let by = |method, amount| json!({"method": method, "amount": amount});
+    for (refunded, expected) in [
+        (vec![2], json!([by("transfer", 4_650)])),
+        (vec![0], json!([by("card", 4_650)])),
+        (vec![1, 3], json!([by("card", 3_650), by("transfer", 4_650), by("cash", 1_000)])),
+    ] {
+        let body = json!({"tickets": refunded.iter().map(|nth| id(&tickets[nth])).collect::<Vec<_>>()});
+        let order = call(node, "POST", &format!("{path}/refunds"), &body).await.expect(201);
+        let refund = order["refunds"].as_array().unwrap().last().unwrap();
+        assert_eq!(refund["usual_payout"], expected);
+        call(node, "POST", &format!("{path}/payouts"), &json!({"refund": refund["id"], "tenders": expected}))
+            .await
+            .expect(201);
+    }
+}
+
+#[tokio::test]
+async fn a_partly_paid_invoice_goes_back_the_way_that_it_was_paid() {
+    let node = &Node::start().await;
+    let fixture = Fixture::build(node).await;
+    let hold = node.staff("POST", &fixture.holds_path(), &json!({"places": ["1-1"]})).await.expect(201);
+    let payment = json!({"method": "box_office", "tenders": [{"method": "invoice"}]});
+    let sale = json!({"holds": [id(&hold)], "buyer": {"name": "School"}, "payment": payment});
+    let path = format!("orders/{}", id(&call(node, "POST", "orders", &sale).await.expect(201)));
+    let part = json!([{"method": "card", "amount": 1_500}]);
+    call(node, "POST", &format!("{path}/payments"), &json!({"tenders": part})).await.expect(201);
+    let refunded = call(node, "POST", &format!("{path}/refunds"), &json!({})).await.expect(201);
+    assert_eq!(refunded["refunds"][0]["usual_payout"], part);
+}

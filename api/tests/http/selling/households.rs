@@ -281,3 +281,17 @@ async fn a_shared_address_opens_nobodys_own_phone_address_or_access_needs() {
         }
     }
 }
+
+#[tokio::test]
+async fn a_phone_number_without_a_name_goes_on_nobodys_record() {
+    let node = &Node::start().await;
+    let (fixture, (_, her)) = (Fixture::build(node).await, with_member(node).await);
+    let hold = node.staff("POST", &fixture.holds_path(), &json!({"places": ["1-1"]})).await.expect(201);
+    let (sale, mut unnamed) = (json!({"holds": [id(&hold)]}), json!({"email": HOME, "phone": "0171 2345680"}));
+    unnamed["if_name_differs"] = json!("ask");
+    let asked = sell(node, sale.clone(), unnamed.clone()).await.problem(409, "conflict");
+    assert_eq!(json!([asked["reason"], asked["customers"][0]["id"]]), json!(["name-differs", her]));
+    unnamed["if_name_differs"] = Value::Null;
+    sell(node, sale, unnamed).await.expect(201);
+    assert_eq!(get(node, &format!("customers/{her}")).await["phone"], "");
+}

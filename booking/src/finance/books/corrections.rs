@@ -231,7 +231,20 @@ fn replacement(
     let due = state.unpaid(manual.id.organization, order) + manual.payment.amount();
     let paid = manual.accept(state, input, due, TenderPurpose::Invoice)?;
     let settled = Tender::only(Method::Invoice, -paid.amount());
-    Ok(paid.into_posting(settled, Posting { till: manual.open_till(state), ..Posting::new(kind, by, currency) }))
+    let posting =
+        paid.into_posting(settled, Posting { till: manual.open_till(state), ..Posting::new(kind, by, currency) });
+    check_cash_in_till(state, by, manual, &posting)?;
+    Ok(posting)
+}
+
+/// Refuses a correction by which a clerk would take or pay out cash that no till has counted.
+fn check_cash_in_till(state: &State, by: Actor, manual: &ManualPosting, correction: &Posting) -> Result<(), Rejection> {
+    let is_cash = |tender: &Tender| tender.method == Method::Cash;
+    let becomes_cash = correction.tenders.iter().any(is_cash) && !manual.payment.tenders.iter().any(is_cash);
+    if becomes_cash && manual.original.till.is_none() && state.requires_till(manual.id.organization, by) {
+        return Err(Conflict::SaleWithoutTill.into());
+    }
+    Ok(())
 }
 
 /// The postings that keep a closed till's count true. Its cash was counted and its terminal read, so a correction moves
@@ -267,6 +280,7 @@ pub(crate) fn change_method(
     if kind.order().is_some_and(|order| state.unpaid(organization, order) + posting.by_method(Method::Invoice) < 0) {
         return Err(Conflict::InvoiceSettled.into());
     }
+    check_cash_in_till(state, actor, &manual, &posting)?;
     manual.apply(c.posting, &posting);
     post(state, cx, organization, cx.now_ms, posting);
     if let Some(order) = kind.order() {

@@ -32,6 +32,7 @@ pub mod list;
 mod online;
 pub mod remote;
 pub(crate) mod reports;
+mod usual_payout;
 
 pub use online::{IntentRequest, OnlinePayment, OnlineState, PaymentReference};
 

@@ -18,15 +18,16 @@
   let container: HTMLElement | undefined = $state();
   const isWrong = $derived(work.problem?.pointer === '/phone');
 
-  const change = (number: string) =>
+  const change = (body: { phone: string } | { resume: true }) =>
     work.do(async () => {
-      const request = { headers, body: { phone: number } };
+      const request = { headers, body };
       const contact = await (kind === 'order'
         ? given(client.PATCH('/api/v1/orders/{order}/contact', { params: { path: { order: about.id } }, ...request }))
         : given(
             client.PATCH('/api/v1/waitlist/{entry}/contact', { params: { path: { entry: about.id } }, ...request }),
           ));
-      typed = phone ?? typed;
+      // At a shared address, only the last digits are shown.
+      if (phone?.startsWith('+')) typed = phone;
       phone = contact.phone;
       isStopped = false;
       // The button that was pressed goes away.
@@ -34,7 +35,7 @@
     });
   const add = (event: SubmitEvent) => {
     event.preventDefault();
-    void change(typed);
+    void change({ phone: typed });
   };
 </script>
 
@@ -43,11 +44,11 @@
     <p role="status">{t(isStopped ? 'messages.sms.stopped' : `messages.sms.is.${kind}`, { phone })}</p>
     <p class="row">
       {#if isStopped}
-        <button class="button small" type="button" disabled={work.busy} onclick={() => change(phone ?? '')}>
+        <button class="button small" type="button" disabled={work.busy} onclick={() => change({ resume: true })}>
           {t('messages.sms.resume')}
         </button>
       {/if}
-      <button class="button small" type="button" disabled={work.busy} onclick={() => change('')}>
+      <button class="button small" type="button" disabled={work.busy} onclick={() => change({ phone: '' })}>
         {t(isStopped ? 'messages.sms.remove' : 'messages.sms.off')}
       </button>
     </p>

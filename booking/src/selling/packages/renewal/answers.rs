@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::rights::{self, Origin};
-use super::seating::Seating;
+use super::seating::{Demand, Seating};
 use super::telling::Telling;
 use super::{News, RenewalTerms, RightState, SeatMove, SeatRight, Wish, keeping, moving, rollover, waitlist, wishes};
 use crate::command::rejection::{Conflict, Rejection};
@@ -95,7 +95,9 @@ fn undo(state: &mut State, cx: &mut Context, mut right: SeatRight, terms: Renewa
     if !matches!(right.state, RightState::Moving(_)) {
         holding::expire_due(state, cx, right.package);
         let own = SeatMove::new(&right, Vec::new());
-        right = moving::reseat(state, cx, right.package, &[own], false)?.pop().ok_or(Conflict::RightNotOpen)?;
+        right = moving::reseat(state, cx, right.package, &[own], Demand::MostlyFree)?
+            .pop()
+            .ok_or(Conflict::RightNotOpen)?;
         right.notify(state, cx, News::Invited);
     } else if right.deadline_ms(terms) <= cx.now_ms {
         right.offer(state, cx, News::Offered);

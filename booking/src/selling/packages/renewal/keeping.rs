@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use itertools::Itertools as _;
 
-use super::seating::{Seating, seats_and_areas};
+use super::seating::{Demand, Seating, seats_and_areas};
 use super::{News, RightState, SeatRight, recovering, restoring, rights};
 use crate::catalogue::ShowtimeState;
 use crate::command::rejection::{Conflict, Rejection};
@@ -45,7 +45,8 @@ fn prepare(
     id: HoldId,
     now_ms: u64,
 ) -> Result<(Vec<SeasonSeat>, Vec<PricedDate>), Rejection> {
-    let mut seating = Seating::of(state, right, now_ms)?;
+    let demand = Demand::of_offer(state, rules_version::KEPT_SEATS);
+    let mut seating = Seating { demand, ..Seating::of(state, right, now_ms)? };
     let is_changing =
         seating.dates.included().any(|(_, date)| date.pending.is_some()) || change_ends_ms(state, right).is_some();
     if is_changing
@@ -56,12 +57,8 @@ fn prepare(
     }
     seating.set_aside(right);
     let members = seating.members(right)?;
-    // A restore may have given its seats to a lost sale. An offer stands however many substitutes it has come to need.
-    if state.follows(rules_version::KEPT_SEATS) {
-        seating.check_unclaimed(&members)?;
-    } else {
-        seating.check_free(&members)?;
-    }
+    // A restore may have given its seats to a lost sale.
+    seating.check_free(&members)?;
     let party = seating.party(&members)?;
     let with_id = |(nth, seat)| SeasonSeat { id: SeasonTicketId(id.0 ^ nth), right: Some(right.id), ..seat };
     let seats: Vec<_> = (0..).zip(seating.season_seats(&party)).map(with_id).collect();

@@ -3,7 +3,7 @@
 use itertools::Itertools as _;
 use serde::{Deserialize, Serialize};
 
-use super::seating::{Member, Seating};
+use super::seating::{Demand, Member, Seating};
 use super::{News, RightState, SeatRight};
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{MoveRights, text};
@@ -70,11 +70,11 @@ pub(super) fn reseat(
     cx: &mut Context,
     package: PackageId,
     moves: &[SeatMove],
-    is_offered: bool,
+    demand: Demand,
 ) -> Result<Vec<SeatRight>, Rejection> {
     let mut rights: Vec<_> = moves.iter().map(|one| to_move(state, package, one)).try_collect()?;
     let package = state.package(package).ok_or(Rejection::NotFound(Resource::Package))?;
-    let mut seating = Seating { is_offered, ..Seating::new(state, package, cx.now_ms)? };
+    let mut seating = Seating { demand, ..Seating::new(state, package, cx.now_ms)? };
     for right in &rights {
         seating.set_aside(right);
     }
@@ -115,7 +115,7 @@ pub(crate) fn move_rights(state: &mut State, cx: &mut Context, c: &MoveRights) -
     } else if Seating::new(state, &package, cx.now_ms)?.seats.plan().id != c.plan {
         return Err(Rejection::PlanChanged);
     }
-    for mut right in reseat(state, cx, c.package, &c.moves, false)? {
+    for mut right in reseat(state, cx, c.package, &c.moves, Demand::MostlyFree)? {
         // Somebody who has ended their contract must agree to a new one.
         right.is_continuing &= !matches!(right.state, RightState::Ended | RightState::Cancelled(_));
         let is_first = matches!(right.state, RightState::Placing | RightState::Draft | RightState::Impossible(_));

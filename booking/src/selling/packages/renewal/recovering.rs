@@ -3,7 +3,7 @@
 
 use itertools::Itertools as _;
 
-use super::seating::{Places, Seating, places_of, seats_and_areas};
+use super::seating::{Demand, Places, Seating, places_of, seats_and_areas};
 use super::{News, RightState, SeatMove, SeatRight, following, moving};
 use crate::catalogue::Showtime;
 use crate::command::{Actor, AreaQuantity};
@@ -85,8 +85,8 @@ pub(crate) fn follow_refund(state: &mut State, cx: &mut Context, order: &Order, 
     let undone = rights_of(state, order).filter(|right| right.state == RightState::Cancelled(order.id));
     for (package, own) in undone.map(|right| (right.package, SeatMove::new(right, Vec::new()))).collect_vec() {
         // If its seats cannot be had any more, it stays cancelled.
-        let is_offered = state.follows(rules_version::FOLLOWING_RIGHTS);
-        for right in moving::reseat(state, cx, package, &[own], is_offered).unwrap_or_default() {
+        let demand = Demand::of_offer(state, rules_version::FOLLOWING_RIGHTS);
+        for right in moving::reseat(state, cx, package, &[own], demand).unwrap_or_default() {
             right.offer(state, cx, News::Invited);
         }
     }

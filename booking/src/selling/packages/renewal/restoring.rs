@@ -2,7 +2,7 @@
 
 use itertools::Itertools as _;
 
-use super::seating::Seating;
+use super::seating::{Demand, Seating};
 use super::wishes::{self, Target};
 use super::{FIRST, News, Obstacle, Renewal, RightState, SeatMove, SeatRight, Work, moving};
 use crate::command::rejection::Rejection;
@@ -60,7 +60,8 @@ fn displace(state: &mut State, cx: &mut Context, right: SeatRight) {
         let target = Seating::of(state, &right, cx.now_ms).and_then(|seating| seating.target(&right, wish));
         let Ok(Target::Seats(seats)) = target else { continue };
         let moves = [SeatMove::new(&right, wishes::places(&seats))];
-        if let Some(moved) = moving::reseat(state, cx, right.package, &moves, false).ok().and_then(|mut all| all.pop())
+        if let Some(moved) =
+            moving::reseat(state, cx, right.package, &moves, Demand::MostlyFree).ok().and_then(|mut all| all.pop())
         {
             return moved.offer(state, cx, News::Moved);
         }
@@ -80,7 +81,7 @@ pub(crate) fn follow_lost_sale(state: &mut State, cx: &mut Context, seats: &[Sea
         if !awaits_answer || is_kept_by_lost_sale(state, &right) {
             continue;
         }
-        match moving::reseat(state, cx, right.package, &[SeatMove::new(&right, Vec::new())], false) {
+        match moving::reseat(state, cx, right.package, &[SeatMove::new(&right, Vec::new())], Demand::MostlyFree) {
             Ok(own) => own.into_iter().for_each(|own| own.store_quietly(state, cx)),
             Err(rejection) if rejection == Rejection::from(Obstacle::Taken) => displace(state, cx, right),
             Err(_) => {}

@@ -35,12 +35,27 @@ pub(super) struct Seated {
 /// A place of the home plan, with the id of the ticket type that its holder would like to keep.
 pub(super) type Member<'t> = (TicketPlace, &'t str);
 
+/// What a seat must be like for a party to have it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Demand {
+    /// Free on at least half of the dates.
+    MostlyFree,
+    /// No other subscriber's. An offer stands however many substitutes it has come to need.
+    Unclaimed,
+}
+
+impl Demand {
+    /// For seats that have been offered already, under rules that have had this since `version`.
+    pub(super) fn of_offer(state: &State, version: u32) -> Self {
+        if state.follows(version) { Self::Unclaimed } else { Self::MostlyFree }
+    }
+}
+
 pub(super) struct Seating<'a> {
     pub(super) dates: PackageDates<'a>,
     pub(super) seats: PackageSeats<'a>,
     pub(super) prices: Vec<ResolvedPrice<'a>>,
-    /// Whether the seats have been offered already. An offer stands however many substitutes it has come to need.
-    pub(super) is_offered: bool,
+    pub(super) demand: Demand,
 }
 
 impl From<Obstacle> for Rejection {
@@ -73,7 +88,7 @@ impl<'a> Seating<'a> {
     pub(super) fn new(state: &'a State, package: &'a Package, now_ms: u64) -> Result<Self, Rejection> {
         let dates = PackageDates::for_renewal(state, package, now_ms);
         let seats = PackageSeats::new(&dates).ok_or(Rejection::NotOnSale { from_ms: None })?;
-        Ok(Self { prices: dates.prices()?, dates, seats, is_offered: false })
+        Ok(Self { prices: dates.prices()?, dates, seats, demand: Demand::MostlyFree })
     }
 
     pub(super) fn of(state: &'a State, right: &SeatRight, now_ms: u64) -> Result<Self, Rejection> {
@@ -169,28 +184,21 @@ impl<'a> Seating<'a> {
     }
 
     pub(super) fn check_free(&self, members: &[Member<'_>]) -> Result<(), Obstacle> {
-        let (seats, _) = seats_and_areas(&members.iter().map(|(place, _)| *place).collect_vec());
+        let (seats, areas) = seats_and_areas(&members.iter().map(|(place, _)| *place).collect_vec());
         let dates = || self.seats.in_home_venue();
         for seat in seats {
             let states = dates().map(|date| self.seats.state_on(date, seat)).filter(|one| *one != PlaceState::Free);
             let states = states.collect_vec();
             if self.seats.claim_to(seat).is_some() {
                 return Err(Obstacle::Taken);
-            } else if states.len() * 2 > dates().count() && !self.is_offered {
+            } else if states.len() * 2 > dates().count() && self.demand == Demand::MostlyFree {
                 let is_blocked = states.iter().all(|state| *state == PlaceState::Blocked);
                 return Err(if is_blocked { Obstacle::OutOfUse } else { Obstacle::Taken });
             }
         }
-        self.check_unclaimed(members)
-    }
-
-    /// Like `check_free`, but a seat may be blocked or sold singly on any number of dates.
-    pub(super) fn check_unclaimed(&self, members: &[Member<'_>]) -> Result<(), Obstacle> {
-        let (seats, areas) = seats_and_areas(&members.iter().map(|(place, _)| *place).collect_vec());
-        let is_claimed = seats.iter().any(|seat| self.seats.claim_to(*seat).is_some());
         let has_room =
             |one: &AreaQuantity| self.seats.free_in_area(one.area).is_some_and(|(free, _)| free >= one.quantity);
-        if !is_claimed && areas.iter().all(has_room) { Ok(()) } else { Err(Obstacle::Taken) }
+        if areas.iter().all(has_room) { Ok(()) } else { Err(Obstacle::Taken) }
     }
 
     pub(super) fn season_seats(&self, party: &[Chosen<'_>]) -> Box<[SeasonSeat]> {

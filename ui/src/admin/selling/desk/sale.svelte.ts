@@ -5,7 +5,6 @@ import { now } from '$lib/api/now.svelte';
 import { Once } from '$lib/api/idempotency';
 import { problemOf } from '$lib/api/problem';
 import { language } from '$lib/i18n/words.svelte';
-import { askWhoIfUnnamed } from '$admin/shared/customers/ask-who';
 import { buyerOf, type Caller, callerOf, getsRecord, hasDetails, typedContact, unknownCaller } from '$admin/shared/customers/caller';
 import { updateRecord } from '$admin/customers/records/record-updates.svelte';
 import { onActivity } from '$admin/shared/desk/hold-time';
@@ -373,7 +372,6 @@ export class Sale extends Choice {
     const waiver = payment.way === 'free' ? { free_places: 0, fees: false, reason: this.terms.reason.trim() } : this.waiver;
     const body = { holds: items.map(({ hold }) => hold.id), ...bodyOf(this.lines), customer: this.buyer.customer, payment: boxOfficePayment(payment), ...(beyond ? { beyond_limit: true } : {}), buyer: buyerOf(this.buyer), waiver, replaces_offer: this.replacesOffer, answers: this.questions.answers, let_in: this.letsIn ? this.admitsTo : undefined };
     try {
-      await askWhoIfUnnamed(this.buyer);
       await this.#sold({ order: await this.#once.send((headers) => given(client.POST('/api/v1/orders', { headers, body }))), change });
     } catch (error) {
       const own = items.find(({ hold }) => hold.token);

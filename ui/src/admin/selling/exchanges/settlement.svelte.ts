@@ -4,7 +4,8 @@ import { client, given, type Schemas } from '$lib/api/client';
 import { Once } from '$lib/api/idempotency';
 import { type Problem, problemOf } from '$lib/api/problem';
 import { Latest } from '$admin/kit/latest';
-import { isOtherMethod, usualPayout } from '$admin/shared/orders/owed';
+import { isOtherMethod } from '$admin/shared/orders/owed';
+import { partsOf } from '$admin/shared/tenders/usual-payout';
 import { Payment } from '$admin/shared/tenders/payment.svelte';
 import { restOf } from '$admin/shared/tenders/tenders';
 import { OwnTill } from '$admin/shared/tenders/till.svelte';
@@ -118,8 +119,7 @@ export class Settlement {
   #take(body: Body, preview: Schemas['ExchangePreview']): void {
     const toPayOut = preview.returned?.to_pay_out.amount;
     if (toPayOut && toPayOut !== this.#outgoing.terms.due().amount) {
-      const tickets = [...(body.tickets ?? []), ...(body.ticket_types ?? []).map(({ ticket }) => ticket)];
-      this.#outgoing.propose(usualPayout(this.order, toPayOut, !!preview.returned?.to_gift_vouchers.amount, tickets));
+      this.#outgoing.propose(partsOf(preview.usual_payout));
     }
     this.preview = preview;
     // Credit that was chosen for a larger difference would now pay too much.

@@ -16,8 +16,8 @@
   import Refusal from '$admin/kit/Refusal.svelte';
   import { Justification } from '$admin/selling/unusual-refunds/justification.svelte';
   import Reason from '$admin/selling/unusual-refunds/RefundReasonField.svelte';
-  import { inMoney, isOtherMethod, usualPayout } from '$admin/shared/orders/owed';
-  import { refundedTickets } from '$admin/shared/orders/purchases';
+  import { inMoney, isOtherMethod } from '$admin/shared/orders/owed';
+  import { partsOf } from '$admin/shared/tenders/usual-payout';
   import { word } from 'texts:admin-orders';
 
   type Props = { order: Schemas['Order']; refund: Schemas['Refund']; ondone: (order: Schemas['Order']) => void; onno: () => void };
@@ -30,7 +30,7 @@
     previewed: () => (isOtherMethod(order, payment.tenders) ? ['other_method'] : []),
   });
   const hasFailed = $derived(refund.state === 'failed');
-  onMount(() => payment.propose(hasFailed ? [{ method: 'transfer', amount: due.amount }] : usualPayout(order, due.amount, false, refundedTickets(order, refund))));
+  onMount(() => payment.propose(hasFailed ? [{ method: 'transfer', amount: due.amount }] : partsOf(refund.usual_payout)));
 
   const pay = () => work.do(async () => {
     const body = { refund: refund.id, tenders: payment.tenders, reason: justification.ifUnusual };

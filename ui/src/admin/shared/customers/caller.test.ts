@@ -5,7 +5,6 @@ import {
   buyerOf,
   callerOf,
   channelsOf,
-  givesUnnamed,
   liftsUnseenRefusal,
   meant,
   recognised,
@@ -71,11 +70,9 @@ test('a suggested customer keeps each yes, unless their record has another addre
 
 test('a number or a yes without a name is asked about, and goes to whoever is chosen', () => {
   const address = { ...nobody, email: 'ada@ex' };
-  expect(givesUnnamed({ ...address, phone: '0123' })).toBe(true);
-  expect(givesUnnamed({ ...address, name: ' ', answers: [yesToEmail] })).toBe(true);
-  expect(givesUnnamed({ ...address, answers: [{ ...yesToEmail, granted: false }, yesToCalls] })).toBe(false);
-  expect(givesUnnamed({ ...answered(), name: 'Ada' })).toBe(false);
-  expect(givesUnnamed({ ...answered(), customer: 'cus_1' })).toBe(false);
+  expect(buyerOf({ ...address, phone: '0123' })?.if_name_differs).toBe('ask');
+  expect(buyerOf({ ...address, name: ' ', answers: [yesToEmail] })?.if_name_differs).toBe('ask');
+  expect(buyerOf({ ...address, answers: [{ ...yesToEmail, granted: false }] })?.if_name_differs).toBeUndefined();
 
   const ada = { ...record({ emails: ['ada@ex'] }), id: 'cus_1' };
   expect(meant(answered(), ada)).toMatchObject({ phone: '0123', answers: answered().answers });

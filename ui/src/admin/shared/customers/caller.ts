@@ -61,7 +61,10 @@ export const ifNameDiffers = (caller: Caller): 'other_person' | 'ask' =>
 export function buyerOf(caller: Caller): Schemas['OrderBody']['buyer'] {
   const [name, email, phone] = [caller.name.trim(), caller.email.trim(), caller.phone.trim()];
   if (!name && !email && !phone) return undefined;
-  return { name, email, phone: phone || undefined, language: caller.language, if_name_differs: ifNameDiffers(caller) };
+  // An address alone puts nothing on anybody's record, so there is nothing to ask.
+  const mayAsk = name || phone || caller.answers.some(({ granted }) => granted);
+  const question = mayAsk ? ifNameDiffers(caller) : undefined;
+  return { name, email, phone: phone || undefined, language: caller.language, if_name_differs: question };
 }
 
 /** The caller has turned out to be this customer. A no that they have just given still counts. */
@@ -99,13 +102,6 @@ export function suggested(caller: Caller, customer: Known): Caller {
 /** The clerk has answered who is meant. What was given under another name is not this customer's. */
 export const meant = (caller: Caller, customer: Known): Caller =>
   caller.name.trim() ? recognised(caller, customer) : suggested(caller, customer);
-
-/** Whether a phone number or a yes would go to whoever has the address, with no name to say that it is theirs. */
-export function givesUnnamed(caller: Caller): boolean {
-  if (caller.customer || caller.name.trim() || !caller.email.trim()) return false;
-  const asked = channelsOf(caller);
-  return !!caller.phone.trim() || caller.answers.some(({ channel, granted }) => granted && asked.includes(channel));
-}
 
 function isCompleted(detail: keyof Contact, before: string, now: string): boolean {
   if (detail === 'email') return now.trim().toLowerCase().startsWith(before.trim().toLowerCase());

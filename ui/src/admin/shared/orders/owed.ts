@@ -2,7 +2,6 @@
 import type { Schemas } from '$lib/api/client';
 import { type Money, sum } from '$lib/i18n/format';
 import type { Part } from '$admin/shared/tenders/tenders';
-import { purchaseOf, purchaseOfExchange, refundedTickets, sharesOf } from './purchases';
 
 type Order = Schemas['Order'];
 
@@ -40,53 +39,6 @@ export const awaitsTransfer = (order: Order): boolean => order.state === 'pendin
 /** What a transfer would have to bring, if one can still pay the order. Late money can, as long as the seats are free. */
 export function transferDue({ transfer, state, payments: [first] }: Order): Money | undefined {
   return transfer?.amount ?? (state === 'failed' && first?.method === 'transfer' ? first.amount : undefined);
-}
-
-const PAYOUT_ORDER: Part['method'][] = ['gift', 'card', 'transfer', 'cash'];
-
-/** How to give an amount back: the way that `tickets` were paid, and then the way that the rest of the order was.
-    Cash comes last, so that a gift voucher is not turned into cash. What earlier refunds paid out is taken into account. */
-export function usualPayout(order: Order, amount: number, creditsVouchers = false, tickets: string[] = []): Part[] {
-  // The server repays vouchers first, so once it has credited one, what is left to pay out was paid in another way.
-  const areVouchersRepaid = creditsVouchers || order.refunds.some(({ credited }) => credited?.length);
-  const atSale = order.payments.filter(({ method }) => method !== 'gift').map(({ method, kind, captured, reference, exchange }) => ({ method: kind ?? method, left: captured.amount, reference, purchase: purchaseOfExchange(order, exchange) }));
-  const invoiced = purchaseOfExchange(order, order.payments.find(({ kind }) => kind === 'invoice')?.exchange);
-  const later = (order.invoice_payments ?? []).map(({ method, amount: left, reference }) => ({ method, left, reference, purchase: invoiced }));
-  const received = [...atSale, ...later].filter(({ method }) => method !== 'gift' || !areVouchersRepaid);
-  for (const refund of order.refunds) {
-    const purchases = refundedTickets(order, refund).map((ticket) => purchaseOf(order, ticket));
-    const ownFirst = received.toSorted((a, b) => Number(purchases.includes(b.purchase)) - Number(purchases.includes(a.purchase)));
-    for (const tender of refund.paid_out ?? []) {
-      let open = tender.amount;
-      for (const payment of ownFirst.filter(({ method }) => method === tender.method)) {
-        const used = Math.min(payment.left, open);
-        [payment.left, open] = [payment.left - used, open - used];
-      }
-    }
-  }
-  const parts: Part[] = [];
-  let rest = amount;
-  const take = (method: Part['method'], most: number, reference?: string | null): number => {
-    const part = Math.min(rest, most);
-    const same = parts.find((other) => other.method === method && other.reference === (reference ?? undefined));
-    if (same) same.amount += part;
-    else if (part > 0) parts.push({ method, amount: part, ...(reference ? { reference } : {}) });
-    rest -= part;
-    return part;
-  };
-  const takeFrom = (payments: typeof received, share: number): void => {
-    let open = share;
-    for (const method of PAYOUT_ORDER) {
-      for (const payment of payments.filter((one) => one.method === method)) {
-        const part = take(method, Math.min(open, payment.left), method === 'gift' ? payment.reference : undefined);
-        [payment.left, open] = [payment.left - part, open - part];
-      }
-    }
-  };
-  for (const [purchase, share] of sharesOf(order, tickets, amount)) takeFrom(received.filter((one) => one.purchase === purchase), share);
-  takeFrom(received, rest);
-  take('cash', rest);
-  return parts.toSorted((a, b) => PAYOUT_ORDER.indexOf(a.method) - PAYOUT_ORDER.indexOf(b.method));
 }
 
 /** Whether cash or a card would pay out an order that was only ever paid in another of the desk's ways.
