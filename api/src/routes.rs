@@ -375,6 +375,7 @@ rows! {
     finance::books::till_postings::list                      ORDERS         Read,
     finance::books::desk_settings::read                      ORDERS         Read,
     finance::books::desk_settings::set                       CATALOGUE      Change,
+    finance::gift_vouchers::imports::create                   SELL           Change,
     finance::gift_vouchers::shop::settings                           ORDERS         Read,
     finance::gift_vouchers::shop::set                                CATALOGUE      Change,
     finance::bank_transfers::read                            ORDERS         Read,

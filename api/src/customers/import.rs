@@ -7,6 +7,7 @@ use booking::command::ImportCustomers;
 use booking::customers::consent::{Channel, ConsentState, Source};
 use booking::customers::importing::{ImportedCustomer, RowOutcome};
 use booking::customers::{CustomerDetails, importing};
+use booking::finance::gift_vouchers::importing::GiftOutcome;
 use booking::ids::CustomerId;
 use booking::{Added, State, limits};
 use serde::{Deserialize, Serialize};
@@ -26,7 +27,7 @@ use crate::http::write_request::LargeWriteRequest;
 struct RowBody {
     details: DetailsJson,
     /// A consent does not lift a refusal that is known here.
-    #[serde(default)]
+    #[serde(default, deserialize_with = "rows::inner")]
     consents: Vec<AnswerBody>,
 }
 
@@ -83,6 +84,15 @@ impl RowJson {
             detail: Some(problem.message().to_owned()),
             reason,
         }
+    }
+
+    pub(crate) fn of_gift(outcome: &GiftOutcome) -> Self {
+        let outcome = match outcome {
+            GiftOutcome::Created => OutcomeJson::Created,
+            GiftOutcome::Unchanged => OutcomeJson::Unchanged,
+            GiftOutcome::Refused(rejection) => return Self::refused(&Problem::rejected(rejection, None)),
+        };
+        Self { outcome, customer: None, household: None, detail: None, reason: None }
     }
 
     pub(crate) fn new(outcome: &RowOutcome, is_preview: bool) -> Self {

@@ -16,7 +16,8 @@ use super::consents::ConsentJson;
 use super::credit::{CreditJson, CreditUseJson};
 use super::household::NamedJson;
 use super::separating::MergeStepJson;
-use crate::http::problem::Problem;
+use crate::http::problem::{Kind, Problem};
+use crate::http::rows;
 use crate::json::people;
 use crate::json::time::Time;
 use crate::selling::memberships::view::BadgeJson;
@@ -32,6 +33,7 @@ pub(crate) struct DetailsJson {
     institution: bool,
     /// The main address first. Only the customers of one household can share one.
     #[schema(max_items = 50)]
+    #[serde(deserialize_with = "rows::inner")]
     emails: Vec<String>,
     #[schema(max_length = 64)]
     phone: String,
@@ -40,6 +42,7 @@ pub(crate) struct DetailsJson {
     #[schema(max_length = 5_000)]
     access_needs: String,
     #[schema(max_items = 50)]
+    #[serde(deserialize_with = "rows::inner")]
     tags: Vec<String>,
     #[schema(max_length = 5_000)]
     notes: String,
@@ -106,6 +109,12 @@ impl DetailsJson {
 
     /// A name or an address that is unchanged is not checked again, because those of old orders may not pass.
     pub(crate) fn into_details(self, before: &CustomerDetails) -> Result<CustomerDetails, Problem> {
+        let lists =
+            [("emails", &self.emails, limits::CUSTOMER_EMAILS_MAX), ("tags", &self.tags, limits::CUSTOMER_TAGS_MAX)];
+        if let Some((name, _, max)) = lists.into_iter().find(|(_, list, max)| list.len() > *max) {
+            let detail = format!("a customer can have at most {max} {name}");
+            return Err(Kind::RuleViolated.detail(detail).with("pointer", format!("/{name}")));
+        }
         let lines = |text: &str| text.lines().map(tidy).collect::<Vec<_>>().join("\n").trim().into();
         let emails = self.emails.iter().enumerate().map(|(nth, typed)| {
             if before.has_email(typed) {

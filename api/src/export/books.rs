@@ -53,11 +53,12 @@ pub(super) fn invoices(source: &Source, output: &mut Output, name: &str) -> Writ
 }
 
 pub(super) fn gift_voucher_table(source: &Source, output: &mut Output, name: &str) -> Written {
-    output.table(name, &["Code", "State", "Currency", "Amount", "Balance", "Issued", "Customer ID", "Note"])?;
+    let voucher = ["Code", "State", "Currency", "Amount", "Balance", "Issued", "Customer ID", "Note"];
+    output.table(name, &[&voucher[..], &["Name", "Email", "Phone", "Postal address", "Customer number"]].concat())?;
     source.state.gifts_before(source.organization, GiftId(u128::MAX)).try_for_each(|gift| {
         let money = |amount| Cell::Money(Money { amount, currency: gift.currency });
         let customer = gift.customer.and_then(|record| source.state.customer(record));
-        output.row(&[
+        let voucher = [
             Cell::Text(gift.code.to_string()),
             Cell::Text(json!(StateJson::from(gift.state())).as_str().unwrap_or_default().to_owned()),
             Cell::Text(gift.currency.to_string()),
@@ -66,7 +67,9 @@ pub(super) fn gift_voucher_table(source: &Source, output: &mut Output, name: &st
             Cell::DateTime(Time(gift.issued_at_ms).to_string()),
             customer.map_or(Cell::Empty, |customer| Cell::Text(customer.id.to_string())),
             Cell::Text(gift.note.to_string()),
-        ])
+        ];
+        let person = super::lists::person(&source.state, *gift.customer).map(|text| Cell::Text(text.to_owned()));
+        output.row(&voucher.into_iter().chain(person).collect::<Vec<_>>())
     })
 }
 

@@ -45,6 +45,15 @@ const MEMBER_COLUMNS: [&str; 9] =
 
 type Row = Vec<Cell>;
 
+/// What an import recognises a customer by: name, e-mail address, phone number, postal address and number.
+pub(super) fn person(state: &State, customer: Option<CustomerId>) -> [&str; 5] {
+    customer.and_then(|id| state.customer(id)).map_or_default(|customer| {
+        let one = &customer.details;
+        let email = one.emails.first().map_or("", |email| email);
+        [&*one.name, email, &one.phone, &one.profile.postal_address, one.profile.number.as_deref().unwrap_or_default()]
+    })
+}
+
 /// The name of the list, the customer's details, and the other texts before and after the row's date.
 fn row(
     state: &State,
@@ -52,12 +61,7 @@ fn row(
     customer: Option<CustomerId>,
     (before, day, after): (&[&str], String, &[&str]),
 ) -> Row {
-    let details = customer.and_then(|id| state.customer(id)).map(|customer| &customer.details);
-    let person = details.map(|one| {
-        let (email, number) = (one.emails.first().map_or("", |email| email), one.profile.number.as_deref());
-        [&*one.name, email, &one.phone, &one.profile.postal_address, number.unwrap_or_default()]
-    });
-    let texts = [list].into_iter().chain(person.unwrap_or_default()).chain(before.iter().copied());
+    let texts = [list].into_iter().chain(person(state, customer)).chain(before.iter().copied());
     let cell = |text: &str| Cell::Text(text.to_owned());
     texts.map(cell).chain([Cell::DateTime(day)]).chain(after.iter().copied().map(cell)).collect()
 }

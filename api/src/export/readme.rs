@@ -27,18 +27,19 @@ const MOVING: &str = "<h2>Moving to another Usher</h2>\n\
     <li>Import single-tickets.csv as sold tickets. This creates their events and performances as drafts, and the \
     tickets’ codes stay valid at the door.</li>\n\
     <li>Create and publish the subscriptions with their performances, and create the membership schemes. Then import \
-    subscribers.csv and members.csv.</li>\n</ol>\n\
+    subscribers.csv and members.csv.</li>\n\
+    <li>Import gift-vouchers.csv as gift vouchers and credit.</li>\n</ol>\n\
     <p>Then enter or check the rest:</p>\n<ul>\n\
     <li>Performances without a sold ticket are not created, and a postponed one has its old date.</li>\n\
     <li>Prices are taken from what was paid, so they include fees and may include discounts. Correct them before you \
     add fees and taxes.</li>\n\
-    <li>Every imported ticket counts as paid. Those with an amount under “Order still owes” were not.</li>\n\
+    <li>What an order owes for its single tickets arrives as a debt. Other debts, and orders that await a bank transfer, \
+    do not.</li>\n\
     <li>Subscribers’ cards and evening tickets stop working, so send or print the new ones. An evening that was exchanged, \
     returned or passed on comes back as it was first sold; subscribers.csv has those days under changed_dates. Members \
     keep their numbers, but need new links.</li>\n\
-    <li>Descriptions, promo codes, reservations, waitlists, extras, paused subscriptions, wishes for other seats, unused \
-    gift memberships and the balances of gift vouchers are not imported, nor are \
-    customers who have only a name.</li>\n\
+    <li>Descriptions, promo codes, reservations, waitlists, extras, paused subscriptions, wishes for other seats and unused \
+    gift memberships are not imported, nor are customers who have only a name and nothing else.</li>\n\
     <li>A ticket’s printed number changes. Tickets that came here from a third system need sending again, because their \
     first codes cannot be exported.</li>\n</ul>";
 

@@ -31,7 +31,7 @@ use crate::selling::reservations::ReservationView;
 use crate::selling::tickets::{sign, signing_key};
 
 const BATCH_LEN: usize = 250;
-/// The import of sold tickets recognises these, and leaves the last four out.
+/// The import of sold tickets recognises these, apart from the ticket's number and holder.
 const TICKET_COLUMNS: [&str; 23] = [
     "Ticket code",
     "Booking reference",
@@ -105,6 +105,7 @@ pub(super) fn order_table(source: &Source, output: &mut Output, name: &str) -> W
 }
 
 /// With `is_for_holder`, a transferred ticket is an order of its holder, to whom a new Usher then writes.
+/// An order that is not paid in full stays with its buyer, who owes the money.
 fn ticket_row(
     source: &Source,
     order: &Order,
@@ -123,7 +124,8 @@ fn ticket_row(
     };
     let (number, buyer) = (order.ticket_number(ticket.id).to_string(), &order.buyer);
     let holder = ticket.holder.as_ref().map(|holder| [&*holder.name, &*holder.email]);
-    let (reference, [name, email], phone) = match holder.filter(|_| is_for_holder) {
+    let owed = source.state.unpaid(order.organization, order.id);
+    let (reference, [name, email], phone) = match holder.filter(|_| is_for_holder && owed <= 0) {
         Some(holder) => (number.clone(), holder, None),
         None => (order.booking_reference().to_string(), [&*buyer.name, &*buyer.email], buyer.phone.as_deref()),
     };
@@ -144,7 +146,6 @@ fn ticket_row(
     let language = buyer.language.as_deref().unwrap_or_default();
     cells.extend([name, email, phone.unwrap_or_default(), language, status, &number].map(text));
     cells.extend(holder.unwrap_or_default().map(text));
-    let owed = source.state.unpaid(order.organization, order.id);
     cells.push(if owed > 0 { Cell::Money(Money { amount: owed, ..order.total }) } else { Cell::Empty });
     Some(cells)
 }

@@ -27,3 +27,12 @@ impl From<Money> for MoneyJson {
         Self::new(money.amount, money.currency)
     }
 }
+
+/// The sum in each currency.
+pub(crate) fn sums(amounts: impl Iterator<Item = Money>) -> Vec<MoneyJson> {
+    let mut sums = std::collections::BTreeMap::new();
+    for Money { amount, currency } in amounts {
+        *sums.entry(currency).or_default() += amount;
+    }
+    sums.into_iter().map(|(currency, amount)| MoneyJson::new(amount, currency)).collect()
+}

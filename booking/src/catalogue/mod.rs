@@ -270,6 +270,8 @@ pub struct Showtime {
     pub rescheduled_at_ms: Added<u64, 11>,
     /// Set while it is called off, if it was a draft until then. Use [`Showtime::is_private`] to read it.
     pub was_draft: Added<(), 13>,
+    /// The start times that it has had before, newest first. Unlike `moved`, this includes changes that nobody saw.
+    pub earlier_starts_ms: Added<Box<[u64]>, 13>,
 }
 
 /// A change of a showtime's start time.
@@ -282,6 +284,12 @@ pub struct Moved {
 }
 
 impl Showtime {
+    /// The start times that it has had before, newest first. Older rules kept only the last.
+    pub fn earlier_starts_ms(&self) -> Vec<u64> {
+        let last = || self.moved.iter().map(|moved| moved.from_ms).collect();
+        self.earlier_starts_ms.as_deref().map_or_else(last, <[u64]>::to_vec)
+    }
+
     /// Whether only staff may see it.
     pub fn is_private(&self) -> bool {
         self.details.state == ShowtimeState::Draft || self.was_draft.is_some()

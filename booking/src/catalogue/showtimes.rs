@@ -222,6 +222,7 @@ pub(crate) fn insert(
         choice_withdrawn: Added(None),
         rescheduled_at_ms: Added(None),
         was_draft: Added(None),
+        earlier_starts_ms: Added(None),
         version: cx.at.index,
         created_at_ms: cx.now_ms,
         changed_at_ms: cx.now_ms,
@@ -358,7 +359,12 @@ pub(super) fn apply_update(
     let schedule_change = messages::showtime::schedule_change(showtime, details, cx.now_ms);
     let has_new_call_list = schedule_change.is_some() && state.follows(rules_version::FRONT_OF_HOUSE);
     let stays_private = showtime.is_private() && state.follows(rules_version::PRIVATE_DRAFTS);
+    let keeps_starts = state.follows(rules_version::WHOLE_IMPORTS);
     state.catalogue.showtimes.update(&mut cx.journal, id, |showtime| {
+        if keeps_starts && showtime.details.starts_at_ms != details.starts_at_ms {
+            let starts_ms = [showtime.details.starts_at_ms].into_iter().chain(showtime.earlier_starts_ms());
+            *showtime.earlier_starts_ms = Some(starts_ms.take(limits::EARLIER_STARTS_MAX).collect());
+        }
         *showtime.rescheduled_at_ms = has_new_call_list.then_some(cx.now_ms).or(*showtime.rescheduled_at_ms);
         showtime.details = details.clone();
         *showtime.was_draft = (stays_private && showtime.is_called_off()).then_some(());

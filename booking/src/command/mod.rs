@@ -69,7 +69,9 @@ pub use payloads::example::{ExampleEvent, ExampleSale, MakeExample, RemoveExampl
 pub use payloads::exchanges::{ExchangeTickets, OfferChoice, SetResale, StaffTerms};
 pub use payloads::front_of_house::{SetPickup, SetRung};
 pub use payloads::images::SetImageStyle;
-pub use payloads::imports::{ImportOrder, ImportOrders, ImportShowtime, ImportTicket, SendImported};
+pub use payloads::imports::{
+    ImportCompletion, ImportGift, ImportGifts, ImportOrder, ImportOrders, ImportShowtime, ImportTicket, SendImported,
+};
 pub use payloads::issuer::{
     AddSigningKey, Authorize, CreateClient, DeleteClient, EndGrant, RedeemCode, RefreshGrant, UpdateClient,
 };
@@ -241,7 +243,13 @@ impl Command {
             return lost.command.may_take_long(state);
         }
         self.erases()
-            || matches!(self, Self::ImportOrders(_) | Self::ChangeShowtimes(_) | Self::EditCustomerAndBookings(_))
+            || matches!(
+                self,
+                Self::ImportOrders(_)
+                    | Self::ImportGifts(_)
+                    | Self::ChangeShowtimes(_)
+                    | Self::EditCustomerAndBookings(_)
+            )
     }
 
     /// Whether it erases a person on request.

@@ -14,6 +14,7 @@ use crate::finance::books::invoices::Invoice;
 use crate::finance::books::tills::Till;
 use crate::finance::donations::Fund;
 use crate::finance::gift_vouchers::Gift;
+use crate::finance::gift_vouchers::importing::GiftOutcome;
 use crate::finance::tasks::Task;
 use crate::identity::openid::Client;
 use crate::ids::{
@@ -126,6 +127,7 @@ pub enum Reply {
     Scheme(Arc<Scheme>),
     Membership(crate::ids::MembershipId),
     Termination(crate::ids::TerminationId),
+    ImportedGifts(Box<[GiftOutcome]>),
 }
 
 /// A type that a rule returns. It maps to one or more variants of [`Reply`].
@@ -177,6 +179,7 @@ reply_types! {
     SigningKeyId: [value] = [SigningKey(value)];
     CustomerId: [value] = [Customer(value)];
     Box<[RowOutcome]>: [value] = [ImportedCustomers(value)];
+    Box<[GiftOutcome]>: [value] = [ImportedGifts(value)];
     MailingId: [value] = [Mailing(value)];
     Box<[ShowtimeId]>: [value] = [Showtimes(value)];
     Box<Scanned>: [value] = [Scanned(value)];

@@ -32,6 +32,7 @@ use crate::finance::bank_transfers::credits::{Credit, CreditImportTotals};
 use crate::finance::books::invoices::Invoice;
 use crate::finance::books::tills::Till;
 use crate::finance::donations::{self, Fund};
+use crate::finance::gift_vouchers::importing::GiftOutcome;
 use crate::finance::gift_vouchers::{self, Gift, gift_changes, shop, withdrawal};
 use crate::finance::tasks::{self, Task};
 use crate::finance::terminations;
@@ -56,7 +57,7 @@ use crate::rules_version::{
     HOLD_CHANGES, HOLDER_TRANSFERS, LETTERS, LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES,
     NAMED_CREDIT, NAMED_LOSSES, ONE_LINK, ORDER_LINES, PACKAGES, PERIODS, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES,
     RECONCILIATION, REMOTE_PAYMENTS, REPLACED_ORDERS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, TERMINATIONS,
-    UPDATED_BOOKINGS, WAITLISTS, WITHDRAWALS,
+    UPDATED_BOOKINGS, WAITLISTS, WHOLE_IMPORTS, WITHDRAWALS,
 };
 use crate::selling::door::{self, Scanned};
 use crate::selling::extras::{self, Extra};
@@ -1560,5 +1561,11 @@ commands! {
         audit: entry(c.organization, A::GuestsAdded, c.showtime).named(state.showtime_title(c.showtime))
             .with_count(c.guests.len()),
         lost: Sale,
+    }
+    224 ImportGifts(ImportGifts) -> Box<[GiftOutcome]> {
+        rule: gift_vouchers::importing::import(state, cx, actor, c)?,
+        since: WHOLE_IMPORTS, priority: New, weight: ALONE,
+        audit: entry(c.organization, A::GiftsImported, c.organization).with_count(c.rows.len()),
+        lost: Listed(T::Customers),
     }
 }

@@ -1,11 +1,13 @@
 //! Imports customers from another system. A row completes the customer that it is recognised as and overwrites nothing,
 //! so a file can be imported twice.
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 
 use super::consent::{self, Channel, ConsentAnswer, ConsentState};
 use super::editing::check_details;
-use super::{CustomerDetails, create, household, matching, refusals};
+use super::{Customer, CustomerDetails, create, household, matching, refusals};
 use crate::command::rejection::{Conflict, Rejection, Violation};
 use crate::command::{ImportCustomers, text};
 use crate::ids::{CustomerId, OrganizationId};
@@ -40,9 +42,16 @@ impl RowOutcome {
     }
 }
 
+impl CustomerDetails {
+    /// Whether there is nothing to recognise the customer by.
+    pub(crate) fn has_only_name(&self) -> bool {
+        self.keys().next().is_none()
+    }
+}
+
 impl ImportedCustomer {
     /// The customer of a row that is about something else.
-    pub(crate) fn of_row(details: &CustomerDetails, is_by_name: Added<(), 12>) -> Self {
+    pub fn of_row(details: &CustomerDetails, is_by_name: Added<(), 12>) -> Self {
         Self { details: details.clone(), consents: Vec::new(), is_partial: Added(None), is_by_name }
     }
 
@@ -81,16 +90,62 @@ fn is_news(state: &State, id: CustomerId, answer: &ConsentAnswer) -> bool {
 }
 
 /// A corrected file may add the e-mail address. A customer who has another one may be a stranger who typed the name.
-pub(crate) fn known_customer<'s>(
+fn known_customer<'s>(
     state: &'s State,
     organization: OrganizationId,
     row: &ImportedCustomer,
-) -> Option<&'s std::sync::Arc<super::Customer>> {
+) -> Option<&'s Arc<Customer>> {
     let details = &row.details;
     state.recognise(organization, details, row.is_by_name.is_some()).or_else(|| {
         let mut namesakes = state.customers_by_contact(organization, details).into_iter();
         namesakes.find(|found| found.details.emails.is_empty() && state.follows(rules_version::CONTACT_MATCHING))
     })
+}
+
+/// Who a row of an import is.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Recognised {
+    pub(crate) known: Option<CustomerId>,
+    /// Whether something else, such as a membership number or a seat, will recognise them in the next import.
+    has_other_identity: bool,
+}
+
+pub(crate) fn recognise(state: &State, organization: OrganizationId, row: &ImportedCustomer) -> Recognised {
+    Recognised { known: known_customer(state, organization, row).map(|known| known.id), has_other_identity: false }
+}
+
+/// Recognises a row that has such an identity. `holders` are those who have it, and count if they have the row's name
+/// and either side has nothing but that.
+pub(crate) fn recognise_holder(
+    state: &State,
+    organization: OrganizationId,
+    row: &ImportedCustomer,
+    holders: impl Iterator<Item = CustomerId>,
+) -> Recognised {
+    let has_other_identity = state.follows(rules_version::WHOLE_IMPORTS) && !row.details.name.is_empty();
+    let is_holder = |holder: &CustomerDetails| {
+        (row.details.has_only_name() || holder.has_only_name()) && holder.has_name(&row.details.name)
+    };
+    let holders = holders.take_while(|_| has_other_identity).filter_map(|id| state.customer(id));
+    let known = known_customer(state, organization, row)
+        .into_iter()
+        .chain(holders.filter(|one| is_holder(&one.details)))
+        .next();
+    Recognised { known: known.map(|known| known.id), has_other_identity }
+}
+
+/// Adds a corrected row's contact details to somebody who was imported with only a name. Returns the row's outcome.
+pub(crate) fn complete_holder(
+    state: &mut State,
+    cx: &mut Context,
+    row: &ImportedCustomer,
+    holder: CustomerId,
+) -> Result<RowOutcome, Rejection> {
+    let lacks_contact = |known: &&Arc<Customer>| known.details.has_only_name();
+    let known = state.customer(holder).filter(lacks_contact).filter(|_| state.follows(rules_version::WHOLE_IMPORTS));
+    let Some(organization) = known.map(|known| known.organization) else { return Ok(RowOutcome::Unchanged(holder)) };
+    let recognised = Recognised { known: Some(holder), has_other_identity: true };
+    Ok(complete(state, cx, organization, row, recognised)?.1)
 }
 
 /// Creates or completes the customer that a row describes.
@@ -99,14 +154,15 @@ pub(crate) fn complete(
     cx: &mut Context,
     organization: OrganizationId,
     row: &ImportedCustomer,
+    recognised: Recognised,
 ) -> Result<(CustomerId, RowOutcome), Rejection> {
     row.details.check()?;
     text::count("consents", row.consents.len(), 0, Channel::ALL.len())?;
     row.consents.iter().try_for_each(ConsentAnswer::check)?;
-    if *row.is_partial == Some(true) || row.details.keys().next().is_none() {
+    if *row.is_partial == Some(true) || (row.details.has_only_name() && !recognised.has_other_identity) {
         return Err(Violation::CustomerWithoutContact.into());
     }
-    let known = known_customer(state, organization, row);
+    let known = recognised.known.and_then(|id| state.customer(id));
     if known.is_some_and(|known| has_only_number_of(&row.details, &known.details)) {
         return Err(Conflict::CustomerNumberTaken.into());
     }
@@ -179,7 +235,8 @@ fn spread_refusals(
 pub(crate) fn import(state: &mut State, cx: &mut Context, c: &ImportCustomers) -> Result<Box<[RowOutcome]>, Rejection> {
     text::count("customers", c.rows.len(), 0, limits::IMPORTED_CUSTOMERS_MAX)?;
     let import = |row| {
-        let outcome = complete(state, cx, c.organization, row).map(|(_, outcome)| outcome);
+        let recognised = recognise(state, c.organization, row);
+        let outcome = complete(state, cx, c.organization, row, recognised).map(|(_, outcome)| outcome);
         spread_refusals(state, cx, c.organization, row, outcome.is_err());
         outcome.unwrap_or_else(RowOutcome::Refused)
     };

@@ -368,6 +368,10 @@ pub const PASSWORD_HASH_CHARS_MAX: usize = 200;
 pub const IMPORTED_TICKETS_MAX: usize = 20_000;
 pub const IMPORTED_PER_ORDER_MAX: usize = 1_000;
 pub const IMPORTED_SHOWTIMES_MAX: usize = 1_000;
+/// The most gift vouchers in one import.
+pub const IMPORTED_GIFTS_MAX: usize = 20_000;
+/// How many of a showtime's earlier start times are kept, so that an import recognises it after a move.
+pub const EARLIER_STARTS_MAX: usize = 10;
 
 /// Holds and unpaid orders that one `Tick` expires.
 pub const EXPIRED_PER_TICK_MAX: usize = 1_000;

@@ -128,7 +128,7 @@ pub(crate) const NOT_BY_CUSTOMERS: &str = "\
     DecideLostSale ChangeLostSalesSearch SetPromoterLink ChangeShowtimes DecideShowtimeChange ChangeBlocks \
     SetPriceDefaults CreateCustomer EraseCustomer ImportCustomers SetCustomerSettings OfferChoice \
     ArchiveRecords ArchiveOrders RecallOrders WriteOffChargeback UndoMerge RepeatLost GiveUpSegment \
-    AddGuests UndoAdmission \
+    AddGuests UndoAdmission ImportGifts \
     EditCustomerAndBookings ReportExport CreatePackage UpdatePackage DeletePackage SetSeasonTicket \
     ChangeRenewal ImportSubscribers MoveRights SetExtra SetFund CollectExtras SetScheme GrantMembership \
     ChangeMembership ImportMembers SetRung SetPickup ReplaceLinks SetUtcOffset PostLetters \

@@ -41,6 +41,9 @@ pub(crate) struct ListedShowtimeJson {
     /// `true` if somebody's places have changed, so that its list of calls may have people to ring.
     #[serde(skip_serializing_if = "Option::is_none")]
     places_changed: Option<bool>,
+    /// When it used to start, newest first; staff only.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    earlier_starts: Vec<Time>,
     #[schema(value_type = String, examples("Hamlet"))]
     title: Box<str>,
     event_state: EventStateJson,
@@ -113,10 +116,16 @@ impl ListedShowtime {
             .then(|| unpaid.entry(organization).or_insert_with(|| state.unpaid_by_showtime(organization)))
             .and_then(|sums| sums.get(&id).copied().filter(|amount| *amount > 0));
         let counts = state.inventory(id).map_or_default(|inventory| inventory.total());
+        let is_staff = caller.can_see_unpublished(organization);
         ListedShowtimeJson {
-            showtime: view(app, state, &showtime, caller.can_see_unpublished(organization), now_ms),
+            showtime: view(app, state, &showtime, is_staff, now_ms),
             places_changed: (caller.can_read_orders(organization) && state.places_changed_at_ms(id).is_some())
                 .then_some(true),
+            earlier_starts: if is_staff {
+                showtime.earlier_starts_ms().into_iter().map(Time).collect()
+            } else {
+                Vec::new()
+            },
             title: event.details.title.clone(),
             event_state: EventStateJson::from_state(event.details.state),
             venue_name: venue.details.name.clone(),

@@ -2,8 +2,10 @@
 //!
 //! - `shop`, `withdrawal`: buying one online, and withdrawing from that purchase
 //! - `gift_changes`: blocking, replacing and voiding them
+//! - `imports`: bringing them from another system
 
 pub(crate) mod gift_changes;
+pub(crate) mod imports;
 pub(crate) mod shop;
 pub(crate) mod withdrawal;
 
@@ -112,8 +114,9 @@ pub(super) fn gift_json(gift: &Gift, reserved: i64) -> GiftJson<'_> {
 /// What a posting did to a voucher, and by how much it changed the balance.
 pub(crate) fn use_of(posting: &Posting, gift: GiftId) -> (&'static str, i64) {
     let amount: i64 = posting.tenders.iter().filter(|tender| tender.gift == Some(gift)).map(|one| -one.amount).sum();
-    let is_sale = matches!(posting.kind, PostingKind::GiftSold(_) | PostingKind::GiftOrdered(_))
-        || (matches!(posting.kind, PostingKind::Sale(_)) && amount > 0);
+    let is_sale =
+        matches!(posting.kind, PostingKind::GiftSold(_) | PostingKind::GiftImported(_) | PostingKind::GiftOrdered(_))
+            || (matches!(posting.kind, PostingKind::Sale(_)) && amount > 0);
     let kind = if matches!(posting.kind, PostingKind::GiftReplaced(_)) {
         MOVED
     } else if matches!(posting.kind, PostingKind::CreditRestored(_)) {

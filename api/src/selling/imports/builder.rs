@@ -3,26 +3,26 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use booking::State;
 use booking::command::{ImportOrder, ImportOrders, ImportShowtime, ImportTicket};
 use booking::finance::money::Currency;
 use booking::ids::{OrderId, OrganizationId, PlanId, ShowtimeId};
 use booking::limits::{IMPORTED_PER_ORDER_MAX, IMPORTED_SHOWTIMES_MAX, LABEL_CHARS_MAX};
 use booking::selling::orders::{Buyer, TicketPlace};
+use booking::{Added, State};
 use documents::money;
 use documents::showtime_view::ShowtimeView;
 use search::names::{key, tidy};
 
-use super::seats::SeatIndex;
+use super::seats::{SeatIndex, normalize_label};
 use super::{ImportBody, LineBody, amounts, codes};
-use crate::app::App;
 use crate::json::people;
 
-/// A finding about a line. All but `Address` and `OneCode` are errors that exclude the line.
+/// A finding about a line. Unless it is a warning, it excludes the line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum LineIssue {
     Showtime,
     Place,
+    MaybeKnown,
     Taken,
     DuplicateCode,
     RoundedCode,
@@ -33,8 +33,11 @@ pub(super) enum LineIssue {
     Quantity,
     OneSeat,
     Currency,
+    Owes,
     Address,
     OneCode,
+    OwesMore,
+    OwesChanged,
 }
 
 impl LineIssue {
@@ -42,6 +45,7 @@ impl LineIssue {
         match self {
             Self::Showtime => "showtime",
             Self::Place => "place",
+            Self::MaybeKnown => "maybe_known",
             Self::Taken => "taken",
             Self::DuplicateCode => "code_twice",
             Self::RoundedCode => "code_cut",
@@ -54,24 +58,24 @@ impl LineIssue {
             Self::Currency => "currency",
             Self::Address => "address",
             Self::OneCode => "one_code",
+            Self::Owes => "owes",
+            Self::OwesMore => "owes_more",
+            Self::OwesChanged => "owes_changed",
         }
     }
 
     /// Whether the ticket is imported despite this issue. Without an e-mail address or a code of its own, it has
     /// still been sold.
     pub(super) fn is_warning(self) -> bool {
-        matches!(self, Self::Address | Self::OneCode)
+        matches!(self, Self::Address | Self::OneCode | Self::OwesMore | Self::OwesChanged)
     }
 
     /// The value in the line that the finding is about.
     pub(super) fn offending_value(self, line: &LineBody) -> String {
-        let place = || {
-            let fields = [&line.place, &line.section, &line.row, &line.seat].map(|text| text.trim());
-            fields.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" ")
-        };
         match self {
             Self::Showtime | Self::Cancelled => String::new(),
-            Self::Place | Self::Taken | Self::NoPrice | Self::OneSeat => place(),
+            Self::Place | Self::MaybeKnown | Self::Taken | Self::NoPrice | Self::OneSeat => line.place_text(),
+            Self::Owes | Self::OwesMore | Self::OwesChanged => line.owes.trim().to_owned(),
             Self::DuplicateCode | Self::RoundedCode | Self::OneCode => line.code.trim().to_owned(),
             Self::Quantity => line.quantity().to_string(),
             Self::Currency => line.currency.clone().unwrap_or_default(),
@@ -82,15 +86,30 @@ impl LineIssue {
     }
 }
 
-/// An import being prepared: the command, and the source line of each of its tickets.
+/// Where a ticket of the command comes from, and what it has turned out to be.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Source {
+    /// The index of its line.
+    pub(super) line: usize,
+    /// The amount in the line's `owes`.
+    pub(super) owes: Option<i64>,
+    /// The order that it was imported into before.
+    pub(super) earlier: Option<OrderId>,
+    /// Whether this import adds it.
+    pub(super) is_new: bool,
+}
+
+/// An import being prepared.
 pub(super) struct Import {
     pub(super) command: ImportOrders,
-    /// The line index of each ticket, in the order of the command's tickets.
-    pub(super) lines: Vec<usize>,
-    /// The currency of each of the command's showtimes.
-    pub(super) currencies: Vec<Currency>,
+    /// For each order of the command, and each of its tickets.
+    pub(super) sources: Vec<Vec<Source>>,
+    /// Each of the command's showtimes.
+    pub(super) views: Vec<ShowtimeView>,
     /// Line indexes with their findings.
     pub(super) findings: Vec<(usize, LineIssue)>,
+    /// For the index of each line that may be an earlier ticket, a description of that ticket.
+    pub(super) doubts: HashMap<usize, String>,
 }
 
 /// Caches the showtimes and seat indexes that lines are matched against.
@@ -124,12 +143,10 @@ fn find_own_showtime(state: &State, organization: OrganizationId, id: ShowtimeId
     ShowtimeView::current(state, id).filter(|view| view.showtime.organization == organization)
 }
 
-/// The key that groups lines into orders: the order number, else the e-mail address, else the name. A line with none of
-/// these becomes an order of its own.
-fn order_key(nth: usize, line: &LineBody) -> (u8, String) {
-    let fields = [&line.order, &line.email, &line.name].map(|text| key(text));
-    let found = (0_u8..).zip(fields).find(|(_, text)| !text.is_empty());
-    found.unwrap_or_else(|| (3, nth.to_string()))
+/// What says which order a line belongs to: the order number, else the e-mail address, else the name. A line with none
+/// of these becomes an order of its own.
+pub(super) fn order_key(line: &LineBody) -> Option<(u8, String)> {
+    (0_u8..).zip([&line.order, &line.email, &line.name].map(|text| key(text))).find(|(_, text)| !text.is_empty())
 }
 
 /// Fills in the buyer's missing details from a line.
@@ -172,97 +189,120 @@ impl Shares {
     }
 }
 
-/// An order being assembled, and the indexes of its lines.
+/// Makes the tickets of lines.
+struct TicketReader<'a> {
+    state: &'a State,
+    organization: OrganizationId,
+    now_ms: u64,
+    showtimes: ShowtimeCache,
+    shares: Shares,
+    /// Tickets without a code that are otherwise identical are distinguished by a running count.
+    occurrences: HashMap<(u16, String), u32>,
+}
+
+impl TicketReader<'_> {
+    /// One of a line's tickets, and the amount in the line's `owes`. Only the first has the line's code.
+    fn read(&mut self, line: &LineBody, is_first: bool) -> Result<(ImportTicket, Option<i64>), LineIssue> {
+        let (state, organization) = (self.state, self.organization);
+        let find = |id| self.showtimes.index(|| find_own_showtime(state, organization, id), id);
+        let showtime = line.showtime.and_then(find).ok_or(LineIssue::Showtime)?;
+        let place = self.showtimes.place(showtime, line).ok_or(LineIssue::Place)?;
+        let view = self.showtimes.views.get(usize::from(showtime)).ok_or(LineIssue::Showtime)?;
+        check_quantity(line, place)?;
+        let (ticket_type, price) = price(view, place, line, self.now_ms)?;
+        let price = self.shares.next(line, price);
+        if codes::is_rounded(&line.code) {
+            return Err(LineIssue::RoundedCode);
+        }
+        let digits = money::decimal_places(view.showtime.details.currency);
+        let owes = Some(line.owes.trim()).filter(|text| !text.is_empty());
+        let owes = owes.map(|text| amounts::parse(text, digits).ok_or(LineIssue::Owes)).transpose()?;
+        let code = codes::hash_code(organization, &line.code).filter(|_| is_first).unwrap_or_else(|| {
+            // Stored hashes come from this text, so it says nothing that a new plan would change.
+            let (by, buyer) = order_key(line).unwrap_or_default();
+            let (place, code) = (normalize_label(&line.place_text()), key(&line.code));
+            let identity = format!("{by}\n{buyer}\n{place}\n{code}\n{}", key(&line.price));
+            let times = self.occurrences.entry((showtime, identity.clone())).or_default();
+            *times += 1;
+            codes::substitute_hash(organization, view.showtime.id, &format!("{identity}\n{times}"))
+        });
+        Ok((ImportTicket { code, showtime, place, ticket_type, price }, owes))
+    }
+}
+
+/// An order being assembled.
 struct OrderDraft {
     order: ImportOrder,
-    lines: Vec<usize>,
+    sources: Vec<Source>,
+}
+
+impl OrderDraft {
+    fn new(line: &LineBody) -> Self {
+        let number = tidy(&line.order).chars().take(LABEL_CHARS_MAX).collect();
+        let order = ImportOrder { number, buyer: Buyer::default(), tickets: Vec::new(), unpaid: Added(None) };
+        Self { order, sources: Vec::new() }
+    }
 }
 
 impl Import {
-    pub(super) fn from_body(app: &App, organization: OrganizationId, first: OrderId, body: &ImportBody) -> Self {
-        let (mut showtimes, mut findings) = (ShowtimeCache::default(), Vec::new());
-        let (mut drafts, mut by_key): (Vec<OrderDraft>, BTreeMap<(u8, String), usize>) = (Vec::new(), BTreeMap::new());
-        // Tickets without a code that are otherwise identical are distinguished by a running count.
-        let mut occurrences: HashMap<String, u32> = HashMap::new();
-        let now_ms = app.now_ms();
-        let mut shares = Shares::default();
+    pub(super) fn from_body(
+        state: &State,
+        organization: OrganizationId,
+        first: OrderId,
+        now_ms: u64,
+        body: &ImportBody,
+    ) -> Self {
+        let (showtimes, shares, occurrences) = Default::default();
+        let mut reader = TicketReader { state, organization, now_ms, showtimes, shares, occurrences };
+        let mut findings = Vec::new();
+        let mut drafts: Vec<OrderDraft> = Vec::new();
+        let mut by_key: BTreeMap<(u8, String), usize> = BTreeMap::new();
         let tickets = body.tickets.iter().enumerate();
         let tickets = tickets.flat_map(|(nth, line)| (0..line.quantity().max(1)).map(move |copy| (nth, line, copy)));
         for (nth, line, copy) in tickets {
-            let at = order_key(nth, line);
-            let number: Box<str> = tidy(&line.order).chars().take(LABEL_CHARS_MAX).collect();
-            let is_full = |at: &usize| drafts.get(*at).is_none_or(|item| item.lines.len() >= IMPORTED_PER_ORDER_MAX);
-            let draft = by_key.get(&at).copied().filter(|at| !is_full(at)).unwrap_or_else(|| {
-                let order = ImportOrder { number, buyer: Buyer::default(), tickets: Vec::new() };
-                drafts.push(OrderDraft { order, lines: Vec::new() });
-                by_key.insert(at.clone(), drafts.len() - 1);
+            let key = order_key(line).unwrap_or_else(|| (3, nth.to_string()));
+            let has_room =
+                |at: &usize| drafts.get(*at).is_some_and(|draft| draft.sources.len() < IMPORTED_PER_ORDER_MAX);
+            let at = by_key.get(&key).copied().filter(has_room).unwrap_or_else(|| {
+                drafts.push(OrderDraft::new(line));
+                by_key.insert(key, drafts.len() - 1);
                 drafts.len() - 1
             });
-            let Some(draft) = drafts.get_mut(draft) else { continue };
-            let ticket = fill_buyer(&mut draft.order.buyer, line).and_then(|()| {
-                let find = |id| showtimes.index(|| find_own_showtime(&app.cluster.state(), organization, id), id);
-                let showtime = line.showtime.and_then(find).ok_or(LineIssue::Showtime)?;
-                let place = showtimes.place(showtime, line).ok_or(LineIssue::Place)?;
-                let item = showtimes.views.get(usize::from(showtime)).ok_or(LineIssue::Showtime)?;
-                check_quantity(line, place)?;
-                let (ticket_type, price) = price(item, place, line, now_ms)?;
-                let price = shares.next(line, price);
-                if codes::is_rounded(&line.code) {
-                    return Err(LineIssue::RoundedCode);
-                }
-                let code = codes::hash_code(organization, &line.code).map(|code| {
-                    if copy == 0 {
-                        return code;
-                    }
-                    findings.push((nth, LineIssue::OneCode));
-                    codes::substitute_hash(organization, item.showtime.id, &format!("code\n{code}\n{copy}"))
-                });
-                let code = code.unwrap_or_else(|| {
-                    let identity = format!("{}\n{}\n{}", at.0, at.1, hashed_place_text(place));
-                    let times = occurrences.entry(format!("{identity}\n{showtime}")).or_default();
-                    *times += 1;
-                    codes::substitute_hash(organization, item.showtime.id, &format!("{identity}\n{times}"))
-                });
-                Ok(ImportTicket { code, showtime, place, ticket_type, price })
-            });
-            match ticket {
-                Ok(ticket) => {
+            let Some(draft) = drafts.get_mut(at) else { continue };
+            match fill_buyer(&mut draft.order.buyer, line).and_then(|()| reader.read(line, copy == 0)) {
+                Ok((ticket, owes)) => {
                     draft.order.tickets.push(ticket);
-                    draft.lines.push(nth);
+                    draft.sources.push(Source { line: nth, owes, earlier: None, is_new: false });
+                    findings.extend((copy > 0 && !line.code.trim().is_empty()).then_some((nth, LineIssue::OneCode)));
                 }
                 Err(issue) => findings.push((nth, issue)),
             }
         }
-        for OrderDraft { order, lines } in &drafts {
-            if let Some(first) = lines.first().filter(|_| order.buyer.email.is_empty()) {
-                findings.push((*first, LineIssue::Address));
-            }
-        }
-        drafts.retain(|draft| !draft.lines.is_empty());
+        drafts.retain(|draft| !draft.sources.is_empty());
+        let without_address = drafts.iter().filter(|draft| draft.order.buyer.email.is_empty());
+        findings.extend(without_address.filter_map(|draft| Some((draft.sources.first()?.line, LineIssue::Address))));
+        let views = reader.showtimes.views;
         let at = |view: &ShowtimeView| ImportShowtime {
             showtime: view.showtime.id,
             plan: view.plan.id,
             prices_version: view.showtime.prices_version,
         };
-        let lines = drafts.iter().flat_map(|draft| draft.lines.clone()).collect();
-        let command = ImportOrders {
-            organization,
-            first,
-            source: body.source.clone(),
-            showtimes: showtimes.views.iter().map(at).collect(),
-            orders: drafts.into_iter().map(|draft| draft.order).collect(),
-        };
-        let currencies = showtimes.views.iter().map(|view| view.showtime.details.currency).collect();
-        Self { command, lines, currencies, findings }
+        let (orders, sources) = drafts.into_iter().map(|draft| (draft.order, draft.sources)).unzip();
+        let showtimes = views.iter().map(at).collect();
+        let source = body.source.clone();
+        let command = ImportOrders { organization, first, source, showtimes, orders, completions: Added(None) };
+        Self { command, sources, views, findings, doubts: HashMap::new() }
     }
-}
 
-/// How a place is written in the input to `codes::substitute_hash`, which identifies imported tickets that have no
-/// code. The hashes are stored, so this text must never change.
-fn hashed_place_text(place: TicketPlace) -> String {
-    match place {
-        TicketPlace::Seat(seat) => format!("Seat({seat})"),
-        TicketPlace::Area(area) => format!("Area({area})"),
+    pub(super) fn tickets(&self) -> impl Iterator<Item = (&ImportOrder, &ImportTicket, &Source)> {
+        let orders = self.command.orders.iter().zip(&self.sources);
+        orders.flat_map(|(order, sources)| {
+            order.tickets.iter().zip(sources).map(move |(ticket, source)| (order, ticket, source))
+        })
+    }
+
+    pub(super) fn currency_of(&self, ticket: &ImportTicket) -> Option<Currency> {
+        Some(self.views.get(usize::from(ticket.showtime))?.showtime.details.currency)
     }
 }
 

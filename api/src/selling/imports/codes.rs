@@ -24,10 +24,18 @@ pub fn hash_code(organization: OrganizationId, code: &str) -> Option<u128> {
     (!code.is_empty()).then(|| hash(&format!("{organization}\n{code}")))
 }
 
-/// A substitute hash for a ticket without a code, so that a repeated import recognizes the ticket. The hashed text
-/// cannot equal that of a real code, because a normalized code contains no newline.
+/// A substitute hash begins with this many zero bits.
+const SUBSTITUTE_ZEROS: u32 = 32;
+
+/// A substitute hash for a ticket without a code, so that a repeated import recognizes an unchanged line whatever has
+/// become of its ticket. The hashed text cannot equal that of a real code, because a normalized code contains no newline.
 pub(super) fn substitute_hash(organization: OrganizationId, showtime: ShowtimeId, ticket: &str) -> u128 {
-    hash(&format!("{organization}\n\n{showtime}\n{ticket}"))
+    hash(&format!("{organization}\n\n{showtime}\n{ticket}")) >> SUBSTITUTE_ZEROS
+}
+
+/// Whether a hash may be that of a code. So may the substitutes that version 0.6 and earlier have stored.
+pub(super) fn is_code(hash: u128) -> bool {
+    hash.leading_zeros() < SUBSTITUTE_ZEROS
 }
 
 /// Whether a spreadsheet took a code for a number and rounded it, such as `1.23457E+12`.

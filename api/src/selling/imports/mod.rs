@@ -1,8 +1,11 @@
 //! `/api/v1/organizations/{organization}/imports`: turns tickets that were sold in another ticket system into orders. A
 //! dry run reports the errors by line. The import itself is all or nothing.
 //!
-//! - this file: the routes and their responses
+//! - this file: the routes and their requests
 //! - `builder`: groups lines into orders and records the findings for each line
+//! - `earlier`: recognises the tickets that were imported before
+//! - `debts`: what the orders still owe
+//! - `report`: what an import does or would do
 //! - `seats`: matches the various spellings of a seat to the plan
 //! - `codes`, `amounts`: hashes of the old barcodes; parsing prices
 //!
@@ -12,23 +15,26 @@
 pub(crate) mod amounts;
 mod builder;
 pub(crate) mod codes;
+mod debts;
+mod earlier;
+mod report;
 pub(crate) mod seats;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 
 use axum::extract::State as AxumState;
 use booking::catalogue::{EventState, ShowtimeState};
-use booking::command::{ImportOrders, SendImported};
+use booking::command::SendImported;
 use booking::ids::{OrderId, OrganizationId, ShowtimeId};
 use booking::limits::IMPORTED_TICKETS_MAX;
 use booking::selling::imports::Finding;
-use booking::selling::orders::TicketPlace;
 use booking::{Rejection, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use self::builder::{Import, LineIssue};
+use self::report::ImportJson;
 use crate::app::App;
 use crate::http::idempotency;
 use crate::http::outcome::CommandResultExt;
@@ -37,10 +43,7 @@ use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::rows;
 use crate::http::write_request::{LargeWriteRequest, WriteRequest};
-use crate::json::money::MoneyJson;
 
-/// The most findings listed in a response. Further errors are only counted.
-const FINDINGS_MAX: usize = 1_000;
 const _: () = assert!(IMPORTED_TICKETS_MAX <= rows::ROWS_MAX, "lines would be left out silently");
 
 /// A ticket sold in another ticket system. Only its showtime and its seat or area are required.
@@ -79,11 +82,24 @@ pub(crate) struct LineBody {
     currency: Option<String>,
     /// The content of the old ticket's barcode. It belongs to the first ticket of the line.
     code: String,
+    /// Whether all of the price is still owed. The tickets are valid, as after a sale on invoice.
+    unpaid: bool,
+    /// The part of the price that is still owed, written like `price`.
+    owes: String,
+    /// Whether `owes` is the amount of the whole order, on all of its lines or on one.
+    owes_is_for_order: bool,
+    /// The answer to the finding `maybe_known`. It is ignored on other lines.
+    is_new: Option<bool>,
 }
 
 impl LineBody {
     fn quantity(&self) -> u32 {
         self.quantity.unwrap_or(1)
+    }
+
+    fn place_text(&self) -> String {
+        let fields = [&self.place, &self.section, &self.row, &self.seat].map(|text| text.trim());
+        fields.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" ")
     }
 
     fn has_price(&self) -> bool {
@@ -99,7 +115,7 @@ pub(crate) struct ImportBody {
     /// Only check the tickets.
     #[serde(default)]
     preview: bool,
-    /// Skip lines with errors. Otherwise one error stops the whole import.
+    /// Skip lines with errors, except `maybe_known`. Otherwise one error stops the whole import.
     #[serde(default)]
     leave_out: bool,
     /// Where the tickets come from, such as a file name.
@@ -109,57 +125,6 @@ pub(crate) struct ImportBody {
     #[schema(max_items = 20_000)]
     #[serde(deserialize_with = "rows::deserialize")]
     tickets: Vec<LineBody>,
-}
-
-/// An error or warning about a line.
-#[derive(Debug, Serialize, ToSchema)]
-#[schema(as = ImportFinding)]
-struct FindingJson {
-    line: u32,
-    /// `showtime` or `place` (not found), `taken` (not free, or in an earlier line), `code_twice`, `code_cut` (rounded
-    /// by a spreadsheet), `price` (unreadable), `no_price` (the seat has no price here), `cancelled` (the showtime),
-    /// `buyer` (invalid name, number or total), `quantity` (zero), `one_seat` (several tickets for one seat),
-    /// `currency` (not the showtime's), `address` (no usable e-mail address) or `one_code` (several tickets with one
-    /// code).
-    why: &'static str,
-    /// The value in the line that the finding is about.
-    says: String,
-    /// True for a warning: the ticket can still be imported.
-    fits: bool,
-}
-
-/// The imported tickets of one showtime.
-#[derive(Debug, Serialize, ToSchema)]
-#[schema(as = ImportShowtime)]
-struct ShowtimeJson {
-    #[schema(value_type = String)]
-    showtime: ShowtimeId,
-    tickets: usize,
-    /// The imported seats, by their numbers in the seating plan.
-    seats: Vec<u32>,
-}
-
-/// The result of an import or its preview.
-#[derive(Debug, Serialize, ToSchema)]
-#[schema(as = Import)]
-struct ImportJson {
-    /// False for a preview.
-    done: bool,
-    orders: usize,
-    tickets: usize,
-    /// The number of tickets that were skipped because they had been imported earlier.
-    known: usize,
-    /// The number of lines with errors.
-    wrong: usize,
-    /// What was paid for the tickets, by currency.
-    paid: Vec<MoneyJson>,
-    /// The number of tickets without a price, for which `paid` has the showtime's price.
-    list_priced: usize,
-    /// The first 1,000 lines with such tickets.
-    list_priced_lines: Vec<u32>,
-    /// Up to 1,000 errors and warnings, by line. If there are more, warnings are left out first.
-    findings: Vec<FindingJson>,
-    showtimes: Vec<ShowtimeJson>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -190,89 +155,39 @@ const fn why(finding: Finding) -> Option<LineIssue> {
 
 /// Checks each ticket against the rules, records the findings, and keeps only the new tickets. Returns the number of
 /// tickets that were imported earlier.
-fn check_tickets(app: &App, import: &mut Import) -> Result<usize, Rejection> {
+fn check_tickets(state: &State, import: &mut Import, lines: &[LineBody]) -> Result<usize, Rejection> {
     if import.command.orders.is_empty() {
         return Ok(0);
     }
-    let findings = app.cluster.detach().state().validate_import(&import.command)?;
-    let codes = import.command.orders.iter().flat_map(|order| &order.tickets).map(|ticket| ticket.code);
-    let known = codes.zip(&findings).filter(|(_, finding)| **finding == Finding::AlreadyImported).map(|(code, _)| code);
+    earlier::recognise(state, import, lines);
+    debts::check(import, lines);
+    let findings = state.validate_import(&import.command)?;
+    let known = import.tickets().zip(&findings).filter(|(_, finding)| **finding == Finding::AlreadyImported);
     // Counts distinct codes, because a file may contain the same ticket twice.
-    let known = known.collect::<BTreeSet<_>>().len();
-    for (finding, line) in findings.iter().zip(&import.lines) {
-        if let Some(issue) = why(*finding) {
-            import.findings.push((*line, issue));
-        }
-    }
+    let known = known.map(|((_, ticket, _), _)| ticket.code).collect::<BTreeSet<_>>().len();
+    let issues = import.sources.iter().flatten().zip(&findings);
+    import.findings.extend(issues.filter_map(|(source, finding)| Some((source.line, why(*finding)?))));
     // A line with several tickets is imported whole or not at all.
     let errors = import.findings.iter().filter(|(_, issue)| !issue.is_warning());
     let wrong: BTreeSet<usize> = errors.map(|(line, _)| *line).collect();
-    let mut tickets = findings.into_iter().zip(std::mem::take(&mut import.lines));
-    for order in &mut import.command.orders {
-        order.tickets.retain(|_| {
-            let kept = tickets.next().filter(|(finding, line)| *finding == Finding::New && !wrong.contains(line));
-            import.lines.extend(kept.map(|(_, line)| line));
-            kept.is_some()
-        });
+    for (source, finding) in import.sources.iter_mut().flatten().zip(findings) {
+        source.is_new = finding == Finding::New && !wrong.contains(&source.line);
+    }
+    debts::assign(state, import, lines);
+    for (order, sources) in import.command.orders.iter_mut().zip(&mut import.sources) {
+        let mut is_new = sources.iter().map(|source| source.is_new);
+        order.tickets.retain(|_| is_new.next() == Some(true));
+        sources.retain(|source| source.is_new);
     }
     import.command.orders.retain(|order| !order.tickets.is_empty());
+    import.sources.retain(|sources| !sources.is_empty());
     Ok(known)
-}
-
-fn build_report(import: &mut Import, lines: &[LineBody], known: usize, done: bool) -> ImportJson {
-    let ImportOrders { showtimes, orders, .. } = &import.command;
-    let mut by_showtime: BTreeMap<u16, ShowtimeJson> = BTreeMap::new();
-    let mut paid: Vec<MoneyJson> = Vec::new();
-    for ticket in orders.iter().flat_map(|order| &order.tickets) {
-        let Some((at, currency)) =
-            showtimes.get(usize::from(ticket.showtime)).zip(import.currencies.get(usize::from(ticket.showtime)))
-        else {
-            continue;
-        };
-        let empty_summary = || ShowtimeJson { showtime: at.showtime, tickets: 0, seats: Vec::new() };
-        let summary = by_showtime.entry(ticket.showtime).or_insert_with(empty_summary);
-        summary.tickets += 1;
-        if let TicketPlace::Seat(seat) = ticket.place {
-            summary.seats.push(seat);
-        }
-        match paid.iter_mut().find(|sum| sum.currency == *currency) {
-            Some(sum) => sum.amount += ticket.price,
-            None => paid.push(MoneyJson::new(ticket.price, *currency)),
-        }
-    }
-    import.findings.sort_unstable_by_key(|(nth, issue)| (issue.is_warning(), *nth, *issue));
-    import.findings.dedup_by_key(|(nth, issue)| (*nth, issue.is_warning().then_some(*issue)));
-    let mut listed: Vec<_> = import.findings.iter().copied().take(FINDINGS_MAX).collect();
-    listed.sort_unstable();
-    let list_priced = import.lines.iter().filter_map(|nth| lines.get(*nth)).filter(|line| !line.has_price());
-    let list_priced_lines: BTreeSet<u32> = list_priced.clone().map(|line| line.line).collect();
-    let finding = |(nth, issue): &(usize, LineIssue)| {
-        let line = lines.get(*nth)?;
-        Some(FindingJson {
-            line: line.line,
-            why: issue.name(),
-            says: issue.offending_value(line),
-            fits: issue.is_warning(),
-        })
-    };
-    ImportJson {
-        done,
-        orders: orders.len(),
-        tickets: orders.iter().map(|order| order.tickets.len()).sum(),
-        known,
-        wrong: import.findings.iter().filter(|(_, issue)| !issue.is_warning()).count(),
-        paid,
-        list_priced: list_priced.count(),
-        list_priced_lines: list_priced_lines.into_iter().take(FINDINGS_MAX).collect(),
-        findings: listed.iter().filter_map(finding).collect(),
-        showtimes: by_showtime.into_values().collect(),
-    }
 }
 
 #[utoipa::path(post, path = "/api/v1/organizations/{organization}/imports", tag = "Holds and orders",
     summary = "Import tickets sold in another system",
-    description = "Up to 20,000 at once, all or none. Tickets whose codes were imported earlier are skipped, so you can \
-        send a newer export of the same list. No e-mails are sent. Old codes work at the door until a ticket is transferred. \
+    description = "Up to 20,000 at once, all or none. Tickets that were imported earlier are skipped, so you can \
+        send a newer or corrected export of the same list. Those without a code are known by their place and buyer. No e-mails are sent. Old codes work at the door until a ticket is transferred. \
         If lines have errors, the answer is 409 `conflict`, and `wrong` says how many.",
     request_body = ImportBody, responses((status = 200, description = "The result", body = ImportJson)))]
 pub(crate) async fn create(
@@ -291,27 +206,30 @@ pub(crate) async fn create(
             let detail = format!("at most {IMPORTED_TICKETS_MAX} tickets at once: send the rest afterwards");
             return Err(Problem::malformed("body", "/tickets", &detail));
         }
-        let mut import = Import::from_body(&inner, organization, first, &body);
-        let known = check_tickets(&inner, &mut import).map_err(|rejection| Problem::rejected(&rejection, None))?;
-        let report = build_report(&mut import, &body.tickets, known, !body.preview);
+        let copy = inner.cluster.detach();
+        let mut import = Import::from_body(copy.state(), organization, first, inner.now_ms(), &body);
+        let known = check_tickets(copy.state(), &mut import, &body.tickets);
+        let known = known.map_err(|rejection| Problem::rejected(&rejection, None))?;
+        let report = ImportJson::new(copy.state(), &import, &body.tickets, known, !body.preview);
         Ok::<_, Problem>((import.command, report, body.leave_out))
     };
-    let (command, report, leaves_out) = app.catalogue.plan_pool.run(prepare).await??;
+    let (command, mut report, leaves_out) = app.catalogue.plan_pool.run(prepare).await??;
     if !report.done {
         return Ok(ApiResponse::ok(&report)?.at_index(app.cluster.applied()));
     }
-    if report.wrong > 0 && !leaves_out {
+    // A line that may be a sold ticket is never left out without an answer.
+    if report.unclear > 0 || (report.wrong > 0 && !leaves_out) {
         let detail = format!("nothing was imported, because {} of the lines cannot be used", report.wrong);
         return Err(Kind::Conflict.detail(detail).with("wrong", report.wrong));
     }
-    if command.orders.is_empty() {
+    if command.orders.is_empty() && command.completions.is_none() {
         return Ok(ApiResponse::ok(&report)?.at_index(app.cluster.applied()));
     }
     let written = app.commit(&request, organization, command).await?;
     // A repeated request gets the totals of the first one.
-    let totals = &written.reply;
-    let (orders, tickets) = (totals.orders as usize, totals.tickets as usize);
-    written.ok(&ImportJson { orders, tickets, ..report })
+    report.orders = written.reply.orders as usize;
+    report.tickets = written.reply.tickets as usize;
+    written.ok(&report)
 }
 
 #[utoipa::path(get, path = "/api/v1/organizations/{organization}/imports", tag = "Holds and orders",

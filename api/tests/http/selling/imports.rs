@@ -5,14 +5,14 @@ use serde_json::{Value, json};
 
 use crate::support::{Fixture, Node};
 
-struct ImportFixture {
-    node: Node,
-    fixture: Fixture,
+pub(super) struct ImportFixture {
+    pub(super) node: Node,
+    pub(super) fixture: Fixture,
     path: String,
 }
 
 impl ImportFixture {
-    async fn start() -> Self {
+    pub(super) async fn start() -> Self {
         let node = Node::start().await;
         let fixture = Fixture::build(&node).await;
         let event = node.staff("GET", &format!("/api/v1/events/{}", fixture.event), &Value::Null).await.expect(200);
@@ -20,18 +20,18 @@ impl ImportFixture {
         Self { node, fixture, path }
     }
 
-    fn ticket(&self, line: u32, order: &str, place: &str, code: &str) -> Value {
+    pub(super) fn ticket(&self, line: u32, order: &str, place: &str, code: &str) -> Value {
         json!({"line": line, "showtime": self.fixture.showtime, "order": order, "name": "Ada Low", "email": "ada@example.org",
             "place": place, "price": "42,50 €", "code": code})
     }
 
-    async fn import(&self, options: &Value, tickets: &[Value]) -> crate::support::TestResponse {
+    pub(super) async fn import(&self, options: &Value, tickets: &[Value]) -> crate::support::TestResponse {
         let mut body = json!({"source": "old.csv", "tickets": tickets});
         body.as_object_mut().unwrap().extend(options.as_object().unwrap().clone());
         self.node.staff("POST", &self.path, &body).await
     }
 
-    async fn scan(&self, code: &str) -> Value {
+    pub(super) async fn scan(&self, code: &str) -> Value {
         let path = format!("/api/v1/showtimes/{}/scans", self.fixture.showtime);
         self.node.staff("POST", &path, &json!({"code": code})).await.expect(200)
     }
@@ -115,11 +115,11 @@ async fn a_dry_run_lists_invalid_lines_and_the_import_is_atomic() {
     assert_eq!([&again["orders"], &again["tickets"], &again["known"]], [&json!(0), &json!(0), &json!(5)]);
 }
 
-fn findings(report: &Value) -> Value {
+pub(super) fn findings(report: &Value) -> Value {
     report["findings"].as_array().unwrap().iter().map(|finding| json!([finding["line"], finding["why"]])).collect()
 }
 
-fn with(mut line: Value, fields: &Value) -> Value {
+pub(super) fn with(mut line: Value, fields: &Value) -> Value {
     line.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
     line
 }

@@ -18,6 +18,8 @@ mod hold_changes;
 pub(crate) mod holds;
 mod households;
 pub(crate) mod imports;
+pub(crate) mod imports_again;
+pub(crate) mod imports_owed;
 mod lines;
 pub(crate) mod live;
 pub(crate) mod memberships;

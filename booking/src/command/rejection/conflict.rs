@@ -331,4 +331,7 @@ reasons! {
     TillRequired => "this organization uses tills: open yours before you take or pay out cash",
     NetworkLimit => "too many places have been held from your network without being paid for: pay for those, or try \
         again in a few minutes",
+    GiftBalanceDiffers => "this gift voucher was imported before, with another balance",
+    SaleWithoutTill => "this payment was recorded without a till, so it cannot become cash: take it back, and record the \
+        cash in your till",
 }

@@ -187,6 +187,8 @@ reasons! {
     PassOfSeveralEvents => "a pass is for showtimes of one event, and cannot be continuing",
     OnlyForCode => "a showtime can be only for members or for holders of a package, not for a promo code",
     InvoiceNeedsName => "an invoice needs somebody who owes it: add the buyer's name to the order first",
+    GiftListedTwice => "an earlier row has this code",
+    GiftWithoutOwner => "an imported gift voucher needs a code or a customer",
 }
 
 reasons! {

@@ -108,6 +108,8 @@ pub enum PostingKind {
     EarlyTransfer(OrderId, CreditId),
     /// Staff gave up the rest of an invoice.
     WrittenOff(OrderId),
+    /// A gift voucher came from another system with its balance.
+    GiftImported(GiftId),
 }
 
 impl PostingKind {
@@ -151,6 +153,7 @@ impl PostingKind {
             | Self::CardDifference
             | Self::GiftVoided(_)
             | Self::GiftReplaced(_)
+            | Self::GiftImported(_)
             | Self::ProviderFee
             | Self::ProviderPayout => None,
         }
@@ -159,7 +162,7 @@ impl PostingKind {
     /// Whether a tender of such a posting is not a payment, but a gift voucher that is sold or whose sale is refunded.
     pub fn sells_gift(self, tender: &Tender) -> bool {
         tender.method == Method::Gift
-            && (matches!(self, Self::GiftSold(_) | Self::GiftOrdered(_) | Self::Refund(..))
+            && (matches!(self, Self::GiftSold(_) | Self::GiftImported(_) | Self::GiftOrdered(_) | Self::Refund(..))
                 || (matches!(self, Self::Sale(_)) && tender.amount < 0))
     }
 

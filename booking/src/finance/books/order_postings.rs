@@ -159,9 +159,8 @@ fn post_receipt(state: &mut State, cx: &mut Context, order: &Order, till: Option
     let (tenders, rounding) = match &order.payment {
         Payment::Desk(paid) => (paid.tenders.clone(), paid.rounding),
         Payment::Comp | Payment::Free => (Box::default(), 0),
-        Payment::Cash | Payment::Online(_) | Payment::Imported(_) => {
-            (Tender::only(method(&order.payment), received), 0)
-        }
+        Payment::Cash | Payment::Online(_) => (Tender::only(method(&order.payment), received), 0),
+        Payment::Imported(_) => (state.imported_tenders(order), 0),
         Payment::Remote(remote) => (remote_tenders(order, &remote.gifts), 0),
     };
     // The sale is attributed to the actor who placed the order, even if the provider reported the payment.

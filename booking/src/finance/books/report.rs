@@ -261,7 +261,7 @@ impl Payments {
         self.rounding += posting.rounding;
         let of_account = |account| lines.iter().filter(move |line| line.account == account);
         self.losses += of_account(Account::Chargebacks).map(|line| line.amount).sum::<i64>();
-        let moves_no_money = matches!(posting.kind, PostingKind::ChargebackSetOff(..))
+        let moves_no_money = matches!(posting.kind, PostingKind::ChargebackSetOff(..) | PostingKind::GiftImported(_))
             || posting.billed_chargeback() != 0
             || of_account(Account::Imported).next().is_some();
         if moves_no_money {
@@ -304,6 +304,7 @@ impl Payments {
             | PostingKind::CreditRestored(_)
             | PostingKind::EarlyTransfer(..)
             | PostingKind::WrittenOff(_)
+            | PostingKind::GiftImported(_)
             | PostingKind::GiftReplaced(_) => None,
         }
     }

@@ -433,6 +433,7 @@ pub(crate) fn count(state: &mut State, cx: &mut Context, posting: &Posting, sign
         | PostingKind::Float
         | PostingKind::CardDifference
         | PostingKind::GiftReplaced(_)
+        | PostingKind::GiftImported(_)
         | PostingKind::Chargeback(_)
         | PostingKind::ChargebackSetOff(..)
         | PostingKind::ProviderFee

@@ -51,7 +51,7 @@ pub enum GiftState {
 /// How a gift voucher, or the first one that it replaces, was issued.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum GiftOrigin {
-    /// Sold at the desk, in this posting.
+    /// Sold at the desk or imported, in this posting.
     Desk(PostingId),
     Online(OrderId),
     Refund(OrderId),
@@ -284,10 +284,11 @@ impl State {
             register::require_own_register(self, gift.organization)?;
         }
         let returned = paid.iter().map(Tender::negated);
+        let is_imported = matches!(sale.kind, PostingKind::GiftImported(_));
         let open_till = sale.till.filter(|id| self.till(*id).is_some_and(|till| till.closing.is_none()));
         let desk = Desk { organization: gift.organization, clerk: by };
         Ok(Posting {
-            till: open_till.or_else(|| desk.till(self, gift.currency)),
+            till: open_till.or_else(|| desk.till(self, gift.currency)).filter(|_| !is_imported),
             tenders: returned.chain([shop::tender(self, gift.id, gift.balance)]).collect(),
             rounding: -postings.iter().map(|(_, posting)| posting.rounding).sum::<i64>(),
             correction: Added(Some(Box::new(Correction { of: *last, reason: reason.into() }))),

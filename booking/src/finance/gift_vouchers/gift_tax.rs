@@ -48,7 +48,8 @@ impl State {
         let tenders = posting.tenders.iter().enumerate();
         let taxed_tenders: Vec<(usize, &Tender, u32)> =
             tenders.filter_map(|(nth, tender)| Some((nth, tender, self.tender_tax_rate(tender)?))).collect();
-        if taxed_tenders.is_empty() {
+        // The previous ticket system has reported the tax on an imported voucher.
+        if taxed_tenders.is_empty() || matches!(posting.kind, PostingKind::GiftImported(_)) {
             return Vec::new();
         }
         let goods = self.goods_of(posting.kind);

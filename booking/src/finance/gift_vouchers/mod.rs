@@ -4,11 +4,13 @@
 //! - `shop`, `withdrawal`: buying one online, and withdrawing from that purchase
 //! - `credit`: refunding to them, and whose they are then
 //! - `gift_changes`: blocking, replacing and voiding them
+//! - `importing`: bringing their balances from another system
 //! - `gift_tax`: the tax on single-purpose gift vouchers
 
 pub mod credit;
 pub mod gift_changes;
 pub(crate) mod gift_tax;
+pub mod importing;
 pub mod shop;
 pub mod withdrawal;
 
@@ -48,8 +50,10 @@ pub struct Gift {
     pub issued_at_ms: u64,
     /// When it was blocked, replaced or voided, oldest first.
     pub history: Added<Vec<GiftStep>, 9>,
-    /// Whose credit it is, if a refund has issued it. This may be a record that has been merged into another.
+    /// Whose credit it is, if a refund has issued it or an import says so. This may be a record that has been merged into another.
     pub customer: Added<CustomerId, 11>,
+    /// Present if it came from another system: whether it had its code there.
+    pub imported_with_code: Added<bool, 13>,
 }
 
 pub(crate) type Gifts = Table<Gift, GiftIndex>;
@@ -171,6 +175,7 @@ pub(crate) fn create(
         issued_at_ms,
         history: Added(None),
         customer: Added(None),
+        imported_with_code: Added(None),
     };
     state.gift_vouchers.gifts.insert(&mut cx.journal, id, Arc::new(gift));
 }

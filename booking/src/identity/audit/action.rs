@@ -296,4 +296,5 @@ actions! {
     SwapRoundEnded = "swap_round_ended",
     AdmissionUndone = "admission_undone",
     GuestsAdded = "guests_added",
+    GiftsImported = "gifts_imported",
 }

@@ -1,11 +1,13 @@
 //! Imports from another ticket system: tickets sold there become orders here, and their old codes keep working. This
-//! file has the import command, which is all or nothing; `validation` has the checks that it shares with the dry run.
+//! file has the import command, which is all or nothing; `validation` has the checks that it shares with the dry run, and
+//! `completing` adds what a corrected file knows about earlier orders.
 //!
 //! An old code belongs to the first generation of its ticket, so a transfer voids it like any other code. Buyers get no
 //! e-mails, not even reminders, until staff send them their new tickets.
 //!
 //! Parsing files and resolving the names of places is done in `api`.
 
+mod completing;
 mod validation;
 
 use std::collections::BTreeMap;
@@ -20,6 +22,7 @@ use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::reply::{ImportTotals, SendProgress};
 use crate::command::{Actor, ImportOrder, ImportOrders, ImportTicket, SendImported, text};
+use crate::finance::books::tenders::{Method, Tender};
 use crate::finance::money::Money;
 use crate::ids::{HoldId, OrderId, OrganizationId, ShowtimeId, TicketId};
 use crate::messages::{self, MessageKind};
@@ -42,6 +45,8 @@ pub struct Imported {
     pub codes: Box<[u128]>,
     /// Whether the new tickets were sent, or skipped because there was nothing to send or no address.
     pub notified: bool,
+    /// What the buyer still owed when the order was imported, in minor units.
+    pub unpaid: Added<i64, 13>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -99,6 +104,7 @@ pub(crate) fn import(
 ) -> Result<ImportTotals, Rejection> {
     text::at_most("source", &c.source, limits::NAME_CHARS_MAX)?;
     text::count("showtimes", c.showtimes.len(), 1, limits::IMPORTED_SHOWTIMES_MAX)?;
+    completing::check(state, c)?;
     for target in &c.showtimes {
         expire_due(state, cx, target.showtime);
     }
@@ -122,10 +128,11 @@ pub(crate) fn import(
         create_order(state, cx, actor, c, id, order, &new);
         (orders, ticket_count) = (orders + 1, ticket_count + new.len());
     }
+    completing::complete(state, cx, actor, c);
     Ok(ImportTotals { orders, tickets: ticket_count as u32 })
 }
 
-/// Creates a paid order from `new`, the tickets of `old` that have not been imported before.
+/// Creates an order from `new`, the tickets of `old` that have not been imported before.
 fn create_order(
     state: &mut State,
     cx: &mut Context,
@@ -190,11 +197,12 @@ fn create_order(
         voided_test: Added(None),
     };
     let codes = codes(&order, by_showtime);
-    store(state, cx, order, codes);
+    let unpaid = old.unpaid.map(|unpaid| unpaid.min(total.amount)).filter(|unpaid| *unpaid > 0);
+    store(state, cx, order, codes, unpaid);
 }
 
-fn store(state: &mut State, cx: &mut Context, order: Order, codes: Box<[u128]>) -> Arc<Order> {
-    let imported = Imported { organization: order.organization, codes, notified: false };
+fn store(state: &mut State, cx: &mut Context, order: Order, codes: Box<[u128]>, unpaid: Option<i64>) -> Arc<Order> {
+    let imported = Imported { organization: order.organization, codes, notified: false, unpaid: Added(unpaid) };
     state.imports.all.insert(&mut cx.journal, order.id, Arc::new(imported));
     let order = orders::insert(state, cx, order);
     cx.changes.push(Change::OrderPaid(order.id));
@@ -204,7 +212,7 @@ fn store(state: &mut State, cx: &mut Context, order: Order, codes: Box<[u128]>) 
 /// Stores a paid order whose tickets had no codes of their own in the other system. No scan has their stand-ins.
 pub(crate) fn store_without_codes(state: &mut State, cx: &mut Context, order: Order) -> Arc<Order> {
     let codes = order.tickets.iter().map(|ticket| digest::hash(ticket.id)).collect();
-    store(state, cx, order, codes)
+    store(state, cx, order, codes, None)
 }
 
 /// The old codes, rearranged to be parallel to `order.tickets`. The two sequences differ because issuing groups the
@@ -293,6 +301,19 @@ impl State {
     /// The hashes of an order's old codes, parallel to its tickets. Empty if the order was not imported.
     pub fn old_codes(&self, order: OrderId) -> &[u128] {
         self.imports.all.get(&order).map_or(&[], |imported| &imported.codes)
+    }
+
+    /// What the buyer of an order still owed when it was imported, in minor units.
+    pub fn imported_debt(&self, order: OrderId) -> i64 {
+        self.imports.all.get(&order).and_then(|imported| *imported.unpaid).unwrap_or(0)
+    }
+
+    /// How an imported order was paid. What was still owed counts as sold on invoice.
+    pub fn imported_tenders(&self, order: &Order) -> Box<[Tender]> {
+        let debt = self.imported_debt(order.id);
+        [Tender::only(Method::Elsewhere, order.first_total() - debt), Tender::only(Method::Invoice, debt)]
+            .concat()
+            .into()
     }
 
     /// Whether an order was imported and its buyer has not been sent the new tickets yet.

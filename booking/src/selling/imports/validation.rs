@@ -57,7 +57,7 @@ impl State {
     /// Returns a finding for each ticket of an import, in order. Fails if the import as a whole is invalid.
     pub fn validate_import(&self, c: &ImportOrders) -> Result<Vec<Finding>, Rejection> {
         let count = c.orders.iter().map(|order| order.tickets.len()).sum();
-        text::count("tickets", count, 1, limits::IMPORTED_TICKETS_MAX)?;
+        text::count("tickets", count, usize::from(c.completions.is_none()), limits::IMPORTED_TICKETS_MAX)?;
         let targets: Vec<ImportTarget> = c
             .showtimes
             .iter()

@@ -152,7 +152,13 @@ fn import_row(
     let id = MembershipId(derive_id(cx.now_ms, cx.at, nth));
     let mut membership = unstarted(id, scheme, MembershipOrigin::Import, row.language.as_deref())?;
     let person = ImportedCustomer::of_row(&row.details, row.is_by_name);
-    let known = importing::known_customer(state, scheme.organization, &person).map(|customer| customer.id);
+    let recognised = if row.number.is_empty() {
+        importing::recognise(state, scheme.organization, &person)
+    } else {
+        let holders = state.memberships_numbered(scheme.organization, &row.number).filter_map(|one| one.customer);
+        importing::recognise_holder(state, scheme.organization, &person, holders)
+    };
+    let known = recognised.known;
     let mut numbered = state.memberships_numbered(scheme.organization, &row.number).peekable();
     let is_number_new = !row.number.is_empty() && numbered.peek().is_none();
     if numbered.any(|other| other.customer.and_then(|id| state.customer(id)).map(|found| found.id) != known) {
@@ -172,11 +178,13 @@ fn import_row(
         // A customer cannot have two cards.
         if is_number_new && !replace_minted_number(state, cx, customer, last, &row.number) {
             return Err(Conflict::OtherMemberNumber { number: last.number.clone() }.into());
+        } else if row.ends_at_ms <= last.ends_at_ms && is_number_new {
+            return Ok(RowOutcome::Completed(customer));
         } else if row.ends_at_ms <= last.ends_at_ms {
-            return Ok(if is_number_new { RowOutcome::Completed(customer) } else { RowOutcome::Unchanged(customer) });
+            return importing::complete_holder(state, cx, &person, customer);
         }
     }
-    let (customer, outcome) = importing::complete(state, cx, scheme.organization, &person)?;
+    let (customer, outcome) = importing::complete(state, cx, scheme.organization, &person, recognised)?;
     // The record that brought the address gets the membership, and so takes it along if a merge is undone.
     let record = row.details.emails.first().and_then(|email| Some(state.record_of_address(customer, email)?.id));
     membership.start(state, record.unwrap_or(customer), cx.now_ms);

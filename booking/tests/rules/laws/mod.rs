@@ -6,6 +6,7 @@
 //! - `baskets`: extras, donations and gift vouchers, in the houses that sell them
 //! - `members`: joining, booking as a member, and refunding the membership
 //! - `money`, `provider`, `world`: the actions that only move money, and what everybody really has
+//! - `moving_in`: unpaid orders and gift vouchers from another system
 //! - `restore`: the story goes back to a backup, and staff work through the lost sales
 //! - `limited`: price steps and visit cards, whose prices depend on what has been sold before
 //! - `examples`: single cases with their fair amounts
@@ -16,6 +17,7 @@ mod examples;
 mod limited;
 mod members;
 mod money;
+mod moving_in;
 mod provider;
 mod random;
 mod reference;

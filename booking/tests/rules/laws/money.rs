@@ -103,7 +103,7 @@ impl Story {
         Ok(())
     }
 
-    fn pay_out(&mut self, id: OrderId) -> bool {
+    pub(super) fn pay_out(&mut self, id: OrderId) -> bool {
         let order = self.house.office.latest(id);
         let open = order.refunds.iter().find(|refund| matches!(refund.state, RefundState::Due | RefundState::Failed));
         let Some(refund) = open else { return false };

@@ -10,6 +10,7 @@ use seeded::Rng;
 
 use super::baskets::BasketAction;
 use super::money::MoneyAction;
+use super::moving_in::MovingAction;
 use super::restore::{Sources, Tally};
 use super::story::{Action, Story};
 use super::subscriptions::PACKAGE;
@@ -63,6 +64,14 @@ const WITH_BASKETS: [Action; 4] = [
 const FIRST_WITH_BASKETS: u64 = 1 << 32;
 /// From this seed on, they also have members.
 const FIRST_WITH_MEMBERS: u64 = 1 << 33;
+/// From this seed on, they also move in from another system. A restore leaves imports to staff, so it has none of these.
+const FIRST_MOVING_IN: u64 = 1 << 34;
+const MOVING_IN: [Action; 4] = [
+    Action::Moving(MovingAction::ImportVoucher),
+    Action::Moving(MovingAction::ImportUnpaid),
+    Action::Moving(MovingAction::PayDebt),
+    Action::Moving(MovingAction::RefundImported),
+];
 
 /// At least `count` seeds for houses that sell only tickets, and half as many for each other kind.
 fn seeds(count: u64) -> impl Iterator<Item = u64> {
@@ -80,6 +89,8 @@ fn steps(rules: u32, seed: u64) -> Vec<Step> {
     let step = |nth| {
         let actions: &[Action] = if seed >= FIRST_WITH_MEMBERS && (nth == 0 || rng.one_in(8)) {
             &[Action::BuyAsMember, Action::BuyAsMember, Action::RefundMembership][..if nth == 0 { 1 } else { 3 }]
+        } else if seed >= FIRST_MOVING_IN && rng.one_in(4) {
+            &MOVING_IN
         } else if nth < 2 || rng.one_in(12) {
             sales
         } else if seed >= FIRST_WITH_BASKETS && rng.one_in(6) {
@@ -156,7 +167,7 @@ fn a_restore_changes_nothing_once_staff_have_done_what_the_pages_ask() {
 #[test]
 fn the_laws_of_prices_and_money_hold() {
     let (mut met, mut renewed, mut cancelled) = (BTreeSet::new(), 0, 0);
-    for seed in seeds(STORIES) {
+    for seed in (FIRST_MOVING_IN..FIRST_MOVING_IN + STORIES / 5).chain(seeds(STORIES)) {
         let story = tell(RULES_VERSION, seed, &steps(RULES_VERSION, seed));
         if let Some(law) = story.broken.keys().next() {
             panic!(

@@ -16,6 +16,7 @@ use seeded::Rng;
 
 use super::baskets::{BasketAction, paid_for_tickets};
 use super::money::MoneyAction;
+use super::moving_in::MovingAction;
 use super::reference;
 use super::reference::{Code, FIVER, FIXED_PRICE, Fair, Tariff};
 use super::world::World;
@@ -61,6 +62,7 @@ pub(super) enum Action {
     AddTicket,
     Money(MoneyAction),
     Basket(BasketAction),
+    Moving(MovingAction),
 }
 
 #[derive(Default)]
@@ -199,6 +201,10 @@ impl Story {
         let affected = match action {
             _ if uses_credit && self.house.voucher.is_none() => Vec::new(),
             Action::Money(action) => self.move_money(action, rng),
+            Action::Moving(action) => {
+                self.move_in(action, rng);
+                Vec::new()
+            }
             Action::Basket(action) => self.change_basket(action, rng).into_iter().collect(),
             Action::Buy | Action::SellToGroup | Action::Reserve | Action::BuyWithCredit | Action::BuyAsMember => {
                 self.sell(action, rng).into_iter().collect()

@@ -46,7 +46,9 @@ struct Flow {
 pub(super) struct World {
     pub(super) provider: Provider,
     pub(super) paid_out: BTreeMap<OrderId, i64>,
-    /// In cash, for chargebacks.
+    /// The imported orders of other people, with what they owed then.
+    pub(super) debts: BTreeMap<OrderId, i64>,
+    /// In cash, for chargebacks and those debts.
     pub(super) repaid: BTreeMap<OrderId, i64>,
     /// The orders of those who have bought returned seats.
     pub(super) resold: Vec<OrderId>,
@@ -112,6 +114,7 @@ impl World {
         let differences = order.exchanges().iter().flat_map(|exchange| &exchange.paid.tenders);
         let added: i64 = differences.filter(|tender| tender.method == Method::Cash).map(|tender| tender.amount).sum();
         by_card + in_cash + added + self.repaid.get(&order.id).unwrap_or(&0)
+            - self.debts.get(&order.id).unwrap_or(&0)
             - self.paid_out.get(&order.id).unwrap_or(&0)
             - self.in_disputes(order.id, DisputeState::Lost)
     }
@@ -123,7 +126,8 @@ impl Story {
     }
 
     pub(super) fn check_money(&mut self, before: &[Arc<Order>], sold_before: [u32; DATES]) {
-        let orders: Vec<_> = self.bookings.keys().map(|id| self.house.office.latest(*id)).collect();
+        let orders: Vec<_> =
+            self.bookings.keys().chain(self.world.debts.keys()).map(|id| self.house.office.latest(*id)).collect();
         for order in &orders {
             self.observe(order);
         }
@@ -138,7 +142,8 @@ impl Story {
 
     /// Notes the order's new card payments, and what it has taken from vouchers and given to them.
     fn observe(&mut self, order: &Arc<Order>) {
-        let (state, customer) = (self.house.state().clone(), self.bookings[&order.id].customer);
+        let (state, customer) =
+            (self.house.state().clone(), self.bookings.get(&order.id).map_or(CUSTOMERS, |own| own.customer));
         for paid in state.exchange_orders_of(order.id).chain([order]) {
             if let Some(captured) = paid.online().map(OnlinePayment::captured).filter(|sum| *sum > 0) {
                 self.world.provider.cards.entry(paid.id).or_insert(Card {
@@ -304,7 +309,9 @@ impl Story {
                 costs - worth(order, ItemKind::Donation) - worth(order, ItemKind::GiftVoucher),
             ));
         }
-        if order.refunds.iter().all(|refund| refund.state == RefundState::Done) {
+        // Another system has given the receipt for an imported debt.
+        if order.refunds.iter().all(|refund| refund.state == RefundState::Done) && !world.debts.contains_key(&order.id)
+        {
             let repaid = world.repaid.get(&order.id).unwrap_or(&0);
             views.push(("on receipts", state.order_receipts(order).iter().map(Receipt::total).sum(), costs + repaid));
         }
@@ -314,7 +321,8 @@ impl Story {
     /// Law 8, for reports, months and tills.
     pub(super) fn check_books(&mut self) {
         let (office, world) = (&self.house.office, &self.world);
-        let orders: Vec<_> = self.bookings.keys().chain(&world.resold).map(|id| office.latest(*id)).collect();
+        let orders: Vec<_> =
+            self.bookings.keys().chain(&world.resold).chain(world.debts.keys()).map(|id| office.latest(*id)).collect();
         let [donations, gifts] = [ItemKind::Donation, ItemKind::GiftVoucher]
             .map(|kind| orders.iter().map(|order| worth(order, kind)).sum::<i64>());
         let costs = orders.iter().map(|order| self.house.paid(order.id)).sum::<i64>() - donations - gifts;
@@ -329,13 +337,14 @@ impl Story {
         // What was paid in another system is an opening balance, and belongs to no month.
         let imported = orders.iter().filter(|order| matches!(order.payment, Payment::Imported(_)));
         let opening: i64 = imported.map(|order| order.first_total()).sum();
+        let paid_elsewhere = opening - world.debts.values().sum::<i64>();
         let reported = office.report(GroupBy::Event).payments.unwrap();
         let received: i64 = reported.flows.iter().map(|flow| flow.received - flow.paid_out).sum();
         let mut views = vec![
-            ("the report's money", received + reported.chargebacks, money - opening),
+            ("the report's money", received + reported.chargebacks, money - paid_elsewhere),
             ("reported", office.report(GroupBy::Event).total.takings(), costs),
             ("the month's sales", sales.map(|sum| sum.gross).sum(), costs - opening),
-            ("the month's money", months.iter().map(MonthFigures::net_receipts).sum(), money - given - opening),
+            ("the month's money", months.iter().map(MonthFigures::net_receipts).sum(), money - given - paid_elsewhere),
             ("the month's donations", months.iter().filter_map(|month| *month.donations).sum(), given),
             ("given", orders.iter().flat_map(|order| state.donated(order)).map(|(_, amount)| amount).sum(), given),
             ("reported donations", office.report(GroupBy::Event).total.donations, given),

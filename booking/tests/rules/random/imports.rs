@@ -3,7 +3,7 @@
 use booking::command::{ImportOrder, ImportOrders, ImportShowtime, ImportTicket, SendImported};
 use booking::ids::OrderId;
 use booking::selling::orders::{Buyer, TicketPlace};
-use booking::{Command, State};
+use booking::{Added, Command, State};
 
 use super::Generator;
 
@@ -25,6 +25,7 @@ impl Generator {
             number: "A1".into(),
             buyer: Buyer { name: "Ada".into(), email: "a@b.cd".into(), ..Buyer::default() },
             tickets: tickets.collect(),
+            unpaid: Added(self.rng.one_in(3).then(|| self.rng.choose(&[500, 4_500, 100_000]))),
         };
         Command::ImportOrders(Box::new(ImportOrders {
             organization,
@@ -32,6 +33,7 @@ impl Generator {
             source: "old.csv".into(),
             showtimes: vec![ImportShowtime { showtime, plan, prices_version: prices }],
             orders: vec![order],
+            completions: Added(None),
         }))
     }
 }

@@ -497,6 +497,7 @@ impl Runner {
             | Reply::Webhook(_)
             | Reply::Customer(_)
             | Reply::ImportedCustomers(_)
+            | Reply::ImportedGifts(_)
             | Reply::Credit(_)
             | Reply::Package(_)
             | Reply::Extra(_)

@@ -40,7 +40,7 @@ fn standing(code: u128, price: i64) -> ImportTicket {
 
 pub(crate) fn old_order(number: &str, tickets: &[ImportTicket]) -> ImportOrder {
     let buyer = Buyer { name: "Ada".into(), email: "ada@x.org".into(), ..Buyer::default() };
-    ImportOrder { number: number.into(), buyer, tickets: tickets.to_vec() }
+    ImportOrder { number: number.into(), buyer, tickets: tickets.to_vec(), unpaid: Added(None) }
 }
 
 fn import_command(state: &State, first: u128, orders: Vec<ImportOrder>) -> ImportOrders {
@@ -53,6 +53,7 @@ fn import_command(state: &State, first: u128, orders: Vec<ImportOrder>) -> Impor
         source: "old.csv".into(),
         showtimes: vec![old_showtime],
         orders,
+        completions: Added(None),
     }
 }
 
@@ -220,7 +221,7 @@ fn whole_season_is_imported_by_one_command() {
             let buyer =
                 Buyer { name: format!("Buyer {n}").into(), email: format!("{n}@x.org").into(), ..Buyer::default() };
             let tickets = vec![seat(u128::from(2 * n), 2 * n), seat(u128::from(2 * n + 1), 2 * n + 1)];
-            ImportOrder { number: n.to_string().into(), buyer, tickets }
+            ImportOrder { number: n.to_string().into(), buyer, tickets, unpaid: Added(None) }
         })
         .collect();
     let request = import_command(&fixture.state, 100, orders);

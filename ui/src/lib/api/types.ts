@@ -667,7 +667,7 @@ export interface paths {
         put?: never;
         /**
          * Import a bank statement
-         * @description CAMT, MT940 or CSV, or a ZIP archive of such files, up to 10 MB. Credits pay the orders whose references or invoice numbers they have. Those that were imported before change nothing. A file whose preview has `questions` is refused with the reason `statement-in-doubt` until they are answered.
+         * @description CAMT, MT940 or CSV, or a ZIP archive of such files, up to 10 MB. Credits pay the orders whose references or invoice numbers they have. Those that were imported before change nothing. A file whose preview has `questions`, or a `charset` that is not chosen, is refused with the reason `statement-in-doubt` until they are answered.
          */
         post: operations["post_bank-statements"];
         delete?: never;
@@ -2229,6 +2229,26 @@ export interface paths {
         /** Change the settings of the gift shop */
         put: operations["put_gift-shop"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/gift-voucher-imports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Import gift vouchers and credit
+         * @description Their balances are booked as paid in another system, and no e-mail is sent. Customers are recognised as in their own import. A refused row does not stop the others. A file can be imported twice, if each customer's credit without a code is in one request.
+         */
+        post: operations["post_gift-voucher-imports"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3864,7 +3884,7 @@ export interface paths {
         put?: never;
         /**
          * Import tickets sold in another system
-         * @description Up to 20,000 at once, all or none. Tickets whose codes were imported earlier are skipped, so you can send a newer export of the same list. No e-mails are sent. Old codes work at the door until a ticket is transferred. If lines have errors, the answer is 409 `conflict`, and `wrong` says how many.
+         * @description Up to 20,000 at once, all or none. Tickets that were imported earlier are skipped, so you can send a newer or corrected export of the same list. Those without a code are known by their place and buyer. No e-mails are sent. Old codes work at the door until a ticket is transferred. If lines have errors, the answer is 409 `conflict`, and `wrong` says how many.
          */
         post: operations["post_organizations_organization_imports"];
         delete?: never;
@@ -6742,7 +6762,7 @@ export interface paths {
          * Import a seating plan
          * @description Accepts the open JSON format for seating plans, with these additions: `attributes` of seats (`wheelchair`, `companion`, `restricted_view`, `aisle`), `capacity`, `area_id` and `category` of areas, and `focal_point` of the plan. Unknown members are kept.
          *
-         *     Also accepts CSV (`Content-Type: text/csv`) with commas, semicolons or tabs. The first line names the columns: `section`, `row`, `seat`, `x`, `y`, `category`, `attributes`, `area`, `capacity`, `id`. Each further line is a seat or an area. Files can be in UTF-8, UTF-16, or the encoding given as `charset`.
+         *     Also accepts CSV (`Content-Type: text/csv`) with commas, semicolons or tabs. The first line names the columns: `section`, `row`, `seat`, `x`, `y`, `category`, `attributes`, `area`, `capacity`, `id`. Each further line is a seat or an area. Files can be in UTF-8, UTF-16 with its mark, or the `charset` in `Content-Type`.
          *
          *     A plan has up to 16 MiB and 100,000 places, and no two places with the same label. Names that differ only in case, spaces or Unicode form are treated as one. Seats are ordered by position, or by number if they have none. `warnings` lists everything that was changed. If a plan is refused, `pointer` (in CSV: `line` and `column`) says where it is wrong. A node reads two plans at a time and answers 429 if too many are waiting.
          */
@@ -8045,6 +8065,16 @@ export interface components {
         BankAnswerBody: {
             answer: components["schemas"]["BankCreditAnswer"];
         };
+        BankCharset: {
+            /** @description The query's `charset`, or else that of the last import from this bank. Without it, the file is not read. */
+            chosen?: string | null;
+            readings: components["schemas"]["BankCharsetReading"][];
+        };
+        BankCharsetReading: {
+            charset: string;
+            /** @description Some of the file's names, as this character set reads them. */
+            sample: string;
+        };
         BankColumn: {
             /** @description Empty if the file has no header. */
             name: string;
@@ -8235,6 +8265,7 @@ export interface components {
         /** @enum {string} */
         BankLineOutcome: "uncertain" | "to_return" | "short" | "unmatched" | "paid" | "payout" | "known";
         BankPreview: {
+            charset?: components["schemas"]["BankCharset"] | null;
             columns?: components["schemas"]["BankColumns"] | null;
             /** @description Up to 2,000 credits, those that need attention first. */
             lines: components["schemas"]["BankPreviewLine"][];
@@ -9037,13 +9068,15 @@ export interface components {
         Contact: {
             /** @description The number of browsers that show notifications. */
             browsers: number;
-            /** @description Phone number for text messages. */
+            /** @description Phone number for text messages. At a shared address, the buyer sees only its last digits. */
             phone?: string | null;
         };
         /** @description Send exactly one of the fields. */
         ContactPatch: {
             /** @description Send text messages to this number. Without a country code, the venue's country is assumed. An empty string stops text messages. A number that has replied STOP is tried again. */
             phone?: string | null;
+            /** @description `true` tries the present number again after it has replied STOP. */
+            resume?: boolean | null;
             subscribe?: components["schemas"]["PushSubscription"] | null;
             /** @description The `endpoint` of a browser that should no longer show notifications. */
             unsubscribe?: string | null;
@@ -9389,7 +9422,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported" | "links_replaced" | "termination_changed" | "tickets_scanned" | "extras_collected" | "waitlist_joined" | "waitlist_entry_changed" | "alert_requested" | "consent_given" | "consent_refused" | "template_saved" | "image_changed" | "membership_activated" | "party_rung" | "pickup_changed" | "termination_declared" | "letters_posted" | "right_brought_back" | "account_created" | "rolled_over" | "swap_round_ended" | "admission_undone" | "guests_added";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported" | "links_replaced" | "termination_changed" | "tickets_scanned" | "extras_collected" | "waitlist_joined" | "waitlist_entry_changed" | "alert_requested" | "consent_given" | "consent_refused" | "template_saved" | "image_changed" | "membership_activated" | "party_rung" | "pickup_changed" | "termination_declared" | "letters_posted" | "right_brought_back" | "account_created" | "rolled_over" | "swap_round_ended" | "admission_undone" | "guests_added" | "gifts_imported";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -9996,6 +10029,8 @@ export interface components {
             /** @description How `new_value` is made up. */
             receipt: components["schemas"]["Receipt"];
             returned?: components["schemas"]["ExchangeReturn"] | null;
+            /** @description How to pay `returned.to_pay_out` out the way that the tickets were paid; staff only. */
+            usual_payout?: components["schemas"]["Tender"][];
         };
         ExchangeProposal: {
             /** @description `same_seats`, `other_seats`, `choose` (places are free, but none like the old), `sold_out` or `not_on_sale`. */
@@ -10647,6 +10682,18 @@ export interface components {
              */
             withheld?: number | null;
         };
+        GiftVoucherImport: {
+            /** @description Whether somebody of another name at a known e-mail address is a further person in that household. */
+            households?: boolean;
+            preview?: boolean;
+            vouchers: components["schemas"]["ImportedGiftVoucher"][];
+        };
+        GiftVoucherImportResult: {
+            /** @description The balances of the new vouchers, by currency. */
+            imported: components["schemas"]["Money"][];
+            /** @description In the order of the request. */
+            rows: components["schemas"]["CustomerImportRow"][];
+        };
         /**
          * @description Only an `active` voucher can be spent.
          * @enum {string}
@@ -10905,6 +10952,8 @@ export interface components {
         };
         /** @description The result of an import or its preview. */
         Import: {
+            /** @description How many of those get a code, or whose order gets a name, an e-mail address or a phone number that it lacked. */
+            completed: number;
             /** @description False for a preview. */
             done: boolean;
             /** @description Up to 1,000 errors and warnings, by line. If there are more, warnings are left out first. */
@@ -10916,16 +10965,23 @@ export interface components {
             /** @description The first 1,000 lines with such tickets. */
             list_priced_lines: number[];
             orders: number;
+            /** @description What is still owed for them, by currency. */
+            owed: components["schemas"]["Money"][];
+            owing_orders: number;
             /** @description What was paid for the tickets, by currency. */
             paid: components["schemas"]["Money"][];
             showtimes: components["schemas"]["ImportShowtime"][];
             tickets: number;
+            /** @description How many of them have the finding `maybe_known`. */
+            unclear: number;
+            /** @description How many of them have no old code. */
+            without_code: number;
             /** @description The number of lines with errors. */
             wrong: number;
         };
         /** @description Tickets to import. */
         ImportBody: {
-            /** @description Skip lines with errors. Otherwise one error stops the whole import. */
+            /** @description Skip lines with errors, except `maybe_known`. Otherwise one error stops the whole import. */
             leave_out?: boolean;
             /** @description Only check the tickets. */
             preview?: boolean;
@@ -10941,7 +10997,7 @@ export interface components {
             line: number;
             /** @description The value in the line that the finding is about. */
             says: string;
-            /** @description `showtime` or `place` (not found), `taken` (not free, or in an earlier line), `code_twice`, `code_cut` (rounded by a spreadsheet), `price` (unreadable), `no_price` (the seat has no price here), `cancelled` (the showtime), `buyer` (invalid name, number or total), `quantity` (zero), `one_seat` (several tickets for one seat), `currency` (not the showtime's), `address` (no usable e-mail address) or `one_code` (several tickets with one code). */
+            /** @description `showtime` or `place` (not found), `taken` (not free, or in an earlier line), `code_twice`, `code_cut` (rounded by a spreadsheet), `price` (unreadable), `no_price` (the seat has no price here), `cancelled` (the showtime), `buyer` (invalid name, number or total), `quantity` (zero), `one_seat` (several tickets for one seat), `currency` (not the showtime's), `maybe_known` (it may be the imported ticket in `says`: answer with `is_new`), `owes` (unreadable, or the order's lines disagree), `address` (no usable e-mail address), `one_code` (several tickets with one code), `owes_more` (than the tickets cost) or `owes_changed` (since the order was imported). */
             why: string;
         };
         /** @description The imported tickets of one showtime. */
@@ -10955,6 +11011,16 @@ export interface components {
             /** @description A consent does not lift a refusal that is known here. */
             consents?: components["schemas"]["MarketingAnswer"][];
             details: components["schemas"]["CustomerDetails"];
+        };
+        ImportedGiftVoucher: {
+            /** @description What is left on it. */
+            balance: components["schemas"]["Money"];
+            blocked?: boolean;
+            /** @description Without one, it needs a `customer`, and gets a new code. */
+            code?: string;
+            customer?: components["schemas"]["CustomerDetails"] | null;
+            /** @description For staff. */
+            note?: string;
         };
         ImportedMember: {
             details: components["schemas"]["CustomerDetails"];
@@ -11251,6 +11317,8 @@ export interface components {
         };
         /** @description A showtime with its event, venue and sales. */
         ListedShowtime: components["schemas"]["Showtime"] & {
+            /** @description When it used to start, newest first; staff only. */
+            earlier_starts?: components["schemas"]["Time"][];
             event_state: components["schemas"]["EventState"];
             places: components["schemas"]["PlaceCounts"];
             /** @description `true` if somebody's places have changed, so that its list of calls may have people to ring. */
@@ -12494,6 +12562,11 @@ export interface components {
             currency: string | null;
             /** @default  */
             email: string;
+            /**
+             * @description The answer to the finding `maybe_known`. It is ignored on other lines.
+             * @default null
+             */
+            is_new: boolean | null;
             /** @default  */
             language: string;
             /**
@@ -12512,6 +12585,16 @@ export interface components {
              * @default
              */
             order: string;
+            /**
+             * @description The part of the price that is still owed, written like `price`.
+             * @default
+             */
+            owes: string;
+            /**
+             * @description Whether `owes` is the amount of the whole order, on all of its lines or on one.
+             * @default false
+             */
+            owes_is_for_order: boolean;
             /** @default  */
             phone: string;
             /**
@@ -12549,6 +12632,11 @@ export interface components {
              * @default
              */
             ticket_type: string;
+            /**
+             * @description Whether all of the price is still owed. The tickets are valid, as after a sale on invoice.
+             * @default false
+             */
+            unpaid: boolean;
         };
         OneTokenForm: {
             /** @description Required unless the client authenticates with `Authorization: Basic`. */
@@ -14157,6 +14245,8 @@ export interface components {
             tickets: string[];
             /** @description True if the refund stays `pending` until staff pay it out. */
             to_pay_out?: boolean | null;
+            /** @description How to pay it out the way that its tickets were paid; staff only. */
+            usual_payout?: components["schemas"]["Tender"][];
         };
         RefundBody: {
             /**
@@ -17580,6 +17670,8 @@ export interface components {
         change: string;
         /** @description With an `updated_at` at or after this time */
         changed_since: components["schemas"]["Time"];
+        /** @description For a file whose preview has a `charset`, such as `windows-1252`. An import remembers it for this bank. */
+        charset: string;
         /** @description ID of the client */
         client: string;
         /** @description Only with a visit in this many days */
@@ -18651,6 +18743,8 @@ export interface operations {
     "post_bank-statement-previews": {
         parameters: {
             query?: {
+                /** @description For a file whose preview has a `charset`, such as `windows-1252`. An import remembers it for this bank. */
+                charset?: components["parameters"]["charset"];
                 /** @description A column mapping in place of the saved one: a `BankColumnRole` for each column, separated by commas */
                 roles?: components["parameters"]["roles"];
                 /** @description Those of the `unsigned_lines` whose money left the account, separated by commas, or `none` */
@@ -18689,6 +18783,8 @@ export interface operations {
     "post_bank-statements": {
         parameters: {
             query?: {
+                /** @description For a file whose preview has a `charset`, such as `windows-1252`. An import remembers it for this bank. */
+                charset?: components["parameters"]["charset"];
                 /** @description A column mapping in place of the saved one: a `BankColumnRole` for each column, separated by commas */
                 roles?: components["parameters"]["roles"];
                 /** @description Those of the `unsigned_lines` whose money left the account, separated by commas, or `none` */
@@ -21368,6 +21464,33 @@ export interface operations {
         };
         responses: {
             200: components["responses"]["200-14"];
+        };
+    };
+    "post_gift-voucher-imports": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GiftVoucherImport"];
+            };
+        };
+        responses: {
+            /** @description The result of each row */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GiftVoucherImportResult"];
+                };
+            };
         };
     };
     "get_gift-vouchers": {

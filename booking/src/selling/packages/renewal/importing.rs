@@ -11,7 +11,7 @@ use super::{FIRST, Renewal, RightState, SeatRight, Work, rollover};
 use crate::command::rejection::{Rejection, Resource, Violation};
 use crate::command::{ImportSubscribers, text};
 use crate::customers::CustomerDetails;
-use crate::customers::importing::{self, ImportedCustomer, RowOutcome};
+use crate::customers::importing::{self, ImportedCustomer, Recognised, RowOutcome};
 use crate::finance::refunds::replacing;
 use crate::ids::{RightId, TicketId};
 use crate::operations::archive::ArchiveKey;
@@ -55,6 +55,21 @@ fn type_id(seating: &Seating<'_>, row: &ImportedSubscriber) -> Result<Box<str>, 
     Ok(found.ok_or_else(|| Violation::RightTypeUnknown { name: row.ticket_type.clone() })?.id.clone())
 }
 
+/// Somebody with only a name is the subscriber of that name, and is later known by their seat.
+fn recognise(state: &State, seating: &Seating<'_>, row: &ImportedSubscriber, person: &ImportedCustomer) -> Recognised {
+    let package = seating.dates.package;
+    let is_claimed = matches!(row.place, TicketPlace::Seat(seat) if seating.seats.claim_to(seat).is_some());
+    let is_candidate = |right: &&Arc<SeatRight>| {
+        let has_seat = || right.seats.iter().any(|seat| seat.is_at(seating.seats.plan(), row.place));
+        let is_only_name = |id| state.customer(id).is_some_and(|customer| customer.details.has_only_name());
+        has_seat() || (row.details.has_only_name() && right.customer.is_some_and(is_only_name))
+    };
+    // A first import has no need to go through all the rights for each row.
+    let rights = state.rights_in(package.id).take_while(|_| is_claimed || row.details.has_only_name());
+    let holders = rights.filter(is_candidate).filter_map(|right| right.customer);
+    importing::recognise_holder(state, package.organization, person, holders)
+}
+
 fn import_row(
     state: &mut State,
     cx: &mut Context,
@@ -66,7 +81,8 @@ fn import_row(
     let mut seating = Seating::new(state, package, cx.now_ms)?;
     seating.seats.plan().category_of(row.place).ok_or(Rejection::NotFound(Resource::Place))?;
     let person = ImportedCustomer::of_row(&row.details, row.is_by_name);
-    let known = importing::known_customer(state, package.organization, &person).map(|customer| customer.id);
+    let recognised = recognise(state, &seating, row, &person);
+    let known = recognised.known;
     let theirs =
         || known.into_iter().flat_map(|id| state.rights_of_customer(id)).filter(|one| one.package == package.id);
     let is_same = |seat: &&SeasonSeat| seat.is_at(seating.seats.plan(), row.place);
@@ -79,7 +95,7 @@ fn import_row(
     if let Some((customer, right)) = known.zip(holder) {
         let is_unordered = right.state.is_undecided() && !matches!(right.state, RightState::Ordered(_));
         if row.is_paid.is_none() || right.is_paid_elsewhere.is_some() || !is_unordered {
-            return Ok(RowOutcome::Unchanged(customer));
+            return importing::complete_holder(state, cx, &person, customer);
         }
         SeatRight { is_paid_elsewhere: row.is_paid, ..SeatRight::clone(right) }.store_quietly(state, cx);
         return Ok(RowOutcome::Completed(customer));
@@ -103,7 +119,7 @@ fn import_row(
     }
     let seated = seating.seat_partly(&members)?;
 
-    let (customer, outcome) = importing::complete(state, cx, package.organization, &person)?;
+    let (customer, outcome) = importing::complete(state, cx, package.organization, &person, recognised)?;
     let since_ms = row.since_ms.map_or(cx.now_ms, |since_ms| since_ms.min(cx.now_ms));
     let id = RightId(digest::hash((package.id, customer, state.next_serial())));
     let new = || SeatRight::new(id, (package.organization, package.id), Origin::Import, since_ms);

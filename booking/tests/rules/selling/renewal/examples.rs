@@ -487,7 +487,9 @@ fn a_season_ticket_replaces_its_evenings_that_were_imported_as_single_tickets() 
     let evening = |nth: u16| ImportTicket { showtime: nth, ..imports::seat(nth.into(), 11) };
     let orders = vec![imports::old_order("1", &[evening(0), evening(1), evening(2), imports::seat(9, 12)])];
     let (first, source, showtimes) = (OrderId(7_000), "old.csv".into(), showtimes.collect());
-    theatre.apply(ImportOrders { organization: SHOP, first, source, showtimes, orders }).unwrap();
+    theatre
+        .apply(ImportOrders { organization: SHOP, first, source, showtimes, orders, completions: Added(None) })
+        .unwrap();
     let old = theatre.office.latest(first);
     let own = old.tickets.iter().filter(|one| one.place == TicketPlace::Seat(11)).map(|one| one.id).collect();
     let row = ImportedSubscriber { replaces: Added(Some(own)), ..paid("ada", 11, 700) };

@@ -77,6 +77,7 @@ export const GROUP_OF: Record<Schemas['Deed']['action'], Group | null> = {
   tickets_reissued: 'orders',
   admission_undone: 'orders',
   guests_added: 'orders',
+  gifts_imported: 'orders',
   gift_sold: 'orders',
   customer_created: 'orders',
   customer_changed: 'orders',
