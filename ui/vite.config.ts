@@ -35,7 +35,7 @@ export default defineConfig({
         // Few files: a browser asks for six at a time, and each time takes a round trip.
         codeSplitting: {
           groups: [
-            { name: 'base', test: /node_modules\/|src\/(shop\/(programme\/when|events\/url-state|showtimes\/(directions|letters)|waitlist\/WaitlistLink)|domain\/(showtimes\/(payment-method|sale-status)|seat-map\/(alike|quotas|tiers)|orders\/(Receipt|reductions|taxes))|lib\/(navigation\/router|(api|i18n|components)\/(?!download|Prose|weeks).*\.(ts|svelte)$))/, minShareCount: 2 },
+            { name: 'base', test: /node_modules\/(?!fflate|papaparse)|src\/(shop\/(programme\/when|events\/url-state|showtimes\/(directions|letters)|waitlist\/WaitlistLink)|domain\/(showtimes\/(payment-method|sale-status)|seat-map\/(alike|quotas|tiers)|orders\/(Receipt|reductions|taxes))|lib\/(navigation\/router|(api|i18n|components)\/(?!download|Prose|weeks).*\.(ts|svelte)$))/, minShareCount: 2 },
             { name: 'seating', test: /src\/domain\/(live-seats|seat-map)\/(?!SeatList|SeatFeatureIcon|seat-list\.css|best|cart|party|steps)/ },
             // A group takes all that it imports, unless an earlier group has it. Other pages need the store without the picker.
             { name: 'store', test: /src\/shop\/basket\/store/ },

@@ -13,7 +13,8 @@ use super::{Architecture, entries, output};
 use crate::step;
 
 /// The npm packages whose code ships in the web UI. The others only build and test it.
-const UI_PACKAGES: [&str; 6] = ["altcha-lib", "clsx", "esm-env", "openapi-fetch", "svelte", "zxing-wasm"];
+const UI_PACKAGES: [&str; 8] =
+    ["altcha-lib", "clsx", "esm-env", "fflate", "openapi-fetch", "papaparse", "svelte", "zxing-wasm"];
 /// Those whose code ships in the manual's site.
 const MANUAL_PACKAGES: [&str; 9] = [
     "@vueuse/core",

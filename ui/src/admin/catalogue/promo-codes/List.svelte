@@ -13,7 +13,8 @@
   import { Catalogue } from './catalogue.svelte';
   import { does, until, where } from './says';
   import Slips from './Slips.svelte';
-  import { asTable, beginOf, fits, groupsOf, STATES, stateOf, type Voucher } from './voucher';
+  import { csvForExcel } from '$admin/shared/spreadsheets/table';
+  import { beginOf, fits, groupsOf, STATES, stateOf, type Voucher } from './voucher';
   import { word } from 'texts:admin-vouchers';
 
   const PAGE = 100;
@@ -75,10 +76,10 @@
     return word(begin ? 'vouchers.codes' : 'vouchers.codes.plain', { begin, n: group.length });
   };
 
-  const save = (vouchers: Voucher[]) => download(asTable([
+  const save = (vouchers: Voucher[]) => download(new Blob([csvForExcel([
     [word('vouchers.code'), word('vouchers.does'), word('vouchers.where'), word('vouchers.until'), word('vouchers.note')],
     ...vouchers.map((one) => [one.code ?? '', does(one), where(one, catalogue.titles), until(one) ?? '', one.note ?? '']),
-  ]), 'vouchers.csv');
+  ])], { type: 'text/csv' }), 'vouchers.csv');
   /** Each by itself: one that is refused stops no other. */
   const end = () => work.do(async () => {
     const left = [...ends];

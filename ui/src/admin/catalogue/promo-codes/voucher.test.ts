@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { setHouseZone } from '$admin/kit/time/days';
-import { asTable, beginOf, bodyOf, type Draft, draftOf, EMPTY, fieldsOf, fits, groupsOf, momentOf, stateOf, type Voucher } from './voucher';
+import { beginOf, bodyOf, type Draft, draftOf, EMPTY, fieldsOf, fits, groupsOf, momentOf, stateOf, type Voucher } from './voucher';
 
 beforeAll(() => setHouseZone('Europe/Vienna'));
 const made = (change: Partial<Voucher>): Voucher => ({ id: 'vch_1', organization: 'org_1', code: 'SUMMER-26', created_at: '2026-06-01T10:00:00Z', ended: false, uses: { held: 0, ordered: 0 }, ...change });
@@ -58,10 +58,6 @@ test('those that were made together are one line as long as they do the same', (
   const groups = groupsOf([made({}), ...press.slice(0, 2), { ...(press[2] as Voucher), max_uses: 9 }]);
   expect(groups.map((group) => group.map((one) => one.code))).toEqual([['PRESS-AB12', 'PRESS-AC34'], ['PRESS-BD56'], ['SUMMER-26']]);
   expect([beginOf(press.map((one) => one.code as string)), beginOf(['AB12', 'AB34']), beginOf([])]).toEqual(['PRESS-', '', '']);
-});
-
-test('a table has no formulas', async () => {
-  expect(await asTable([['Code', 'Note'], ['PRESS-1', '=1+1, "now"']]).text()).toBe('\ufeffCode,Note\r\nPRESS-1,"\'=1+1, ""now"""\r\n');
 });
 
 test.each(['12.5.0', '10%', '1,2,3', '12 apples', '1.000'])('“%s” is no amount', (value) => {

@@ -137,9 +137,3 @@ export function beginOf(codes: string[]): string {
   }, first);
   return begin.slice(0, begin.lastIndexOf('-') + 1);
 }
-
-/** Rows as a file for spreadsheets and letters: commas, CRLF, a mark for Excel, and nothing that is taken for a formula. */
-export function asTable(rows: string[][]): Blob {
-  const cell = (text: string) => (/^\s*[=+@-]|^[\t\r\n]/.test(text) ? `"'${text.replaceAll('"', '""')}"` : /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
-  return new Blob(['\ufeff', rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('')], { type: 'text/csv;charset=utf-8' });
-}

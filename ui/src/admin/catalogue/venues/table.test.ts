@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { ofForm, ofTable, seatsIn } from './making';
 import { seatOrder, textOrder } from './order';
 import { seatBySeat, seatsOf } from './ranges';
-import { type Column, columnsOf, csvOf, csvOfPlan, headerOf, type Line, linesOf, missing, tableOf } from '$admin/shared/spreadsheets/table';
+import { type Column, columnsOf, csvForExcel, csvOf, csvOfPlan, headerOf, type Line, linesOf, missing, tableOf } from '$admin/shared/spreadsheets/table';
 
 const cells = (text: string) => tableOf(text).map((line) => line.cells);
 /** The cell of a column, of those that were found in the header. */
@@ -19,7 +19,8 @@ test('whatever parts the columns, the table is the same', () => {
   const plain = [['Bereich', 'Reihe', 'Platz', 'Kategorie'], ['Parkett', 'A', '1', 'Best, really']];
   for (const mark of [',', ';', '\t', '|']) for (const end of ['\n', '\r\n', '\r']) expect(cells(`${['Bereich', 'Reihe', 'Platz', 'Kategorie'].join(mark)}${end}${['Parkett', 'A', '1', '"Best, really"'].join(mark)}${end}`)).toEqual(plain);
   expect(tableOf('sep=;\r\nBereich;Reihe\r\n\r\nA;"1\n2 ""x"""\r\nB;2')).toEqual([{ line: 2, cells: ['Bereich', 'Reihe'] }, { line: 4, cells: ['A', '1\n2 "x"'] }, { line: 6, cells: ['B', '2'] }]);
-  expect(linesOf('a,"b" ,c\n"d', ',')).toEqual([{ line: 1, cells: ['a', 'b', 'c'] }, { line: 2, cells: ['d'] }]);
+  expect(linesOf('a,"b" ,c\n"d', ',')).toEqual([{ line: 1, cells: ['a', 'b', 'c'] }, { line: 2, cells: ['d'], hasStrayQuote: true }]);
+  expect(cells('a,b\r\nc,d\ne,"f" ')).toEqual([['a', 'b'], ['c', 'd'], ['e', 'f']]);
 });
 
 test('the columns are found below a title, and as they were chosen before', () => {
@@ -81,7 +82,11 @@ test('a plan that was saved as a table is the same again, and no name in it is a
   const { rows, cell } = reader(tableOf('section,row,seat,category,x,y,area,capacity\n=1+1,-A,1,"Best, first",-20,10.5,,\n=1+1,-A,2,@good,0,10.5,,\n,,,Floor,5,90,Pit,40'));
   const { plan } = ofTable(rows, cell);
   const saved = csvOfPlan(plan);
-  expect(saved).toContain("\r\n'=1+1,'-A,2,'@good,0,10.5,,,,'=1+1 -A-2\r\n");
+  expect(saved).toContain(`\r\n"'=1+1","'-A",1,"Best, first",-20,10.5,,,,"'=1+1 -A-1"\r\n`);
   const again = reader(tableOf(saved.slice(1)));
   expect(ofTable(again.rows, again.cell).plan).toEqual({ ...plan, areas: [{ ...plan.areas[0], id: 'Pit' }] });
+});
+
+test('no cell of a saved table is a formula, even after a space or with several lines', () => {
+  expect(csvForExcel([['=1+1, "now"', ' @a', '+1\n2', 'a;b', -1]])).toBe(`\ufeff"'=1+1, ""now""","' @a","'+1\n2","a;b",-1\r\n`);
 });

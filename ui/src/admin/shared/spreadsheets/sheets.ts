@@ -1,6 +1,7 @@
 //! Spreadsheets as tables: `.xlsx` (Excel) and `.ods` (LibreOffice) are XML files in a zip archive, which the browser unpacks itself.
 //! Loaded when somebody brings one. Of formats only this is read: which cells are dates, leading zeros, what is hidden or struck through, and the colours
 //! of cells, in which halls show their prices.
+import { unzipSync } from 'fflate';
 import { shownDigits } from './excel-digits';
 import type { Line } from './table';
 
@@ -17,55 +18,47 @@ export class NotASheet extends Error {
 const BYTES_MAX = 200 * 1024 * 1024;
 /** A plan has no more lines, and a table no more columns that matter. */
 const [LINES_MAX, CELLS_MAX] = [200_000, 200];
-const [END, ENTRY, OLD] = [0x06054b50, 0x02014b50, 0xe011cfd0];
-const END_MAX = 65_557;
+/** The first bytes of Excel's format before 2007, which files with a password have too. */
+const OLD = 0xe011cfd0;
 /** A row without values. Excel writes one for every line that has a format, which may be a million. */
 const EMPTY_ROW = /<(?:\w+:)?row\s[^<>]*?(?:\/>|>(?:\s*<(?:\w+:)?c\b[^<>]*(?:\/>|><\/(?:\w+:)?c>))*\s*<\/(?:\w+:)?row>)/g;
 /** So many of them are read, because merged cells reach into them. */
 const EMPTY_ROWS_MAX = 2_000;
 
-/** Drops empty rows from the pieces of a sheet's XML. One that is split between two pieces stays, and so does one without a number. */
-export function emptyRowDropper(): (piece: string) => string {
+/** Drops empty rows from a sheet's XML. One without a number stays. */
+export function withoutEmptyRows(xml: string): string {
   let seen = 0;
-  return (piece) => piece.replace(EMPTY_ROW, (row) => (++seen > EMPTY_ROWS_MAX && /^[^>]*\sr="/.test(row) ? '' : row));
+  return xml.replace(EMPTY_ROW, (row) => (++seen > EMPTY_ROWS_MAX && /^[^>]*\sr="/.test(row) ? '' : row));
 }
 
 class Zip {
-  private readonly view: DataView;
-  private readonly entries = new Map<string, { at: number; size: number; packed: boolean }>();
   private left = BYTES_MAX;
 
-  constructor(private readonly file: ArrayBuffer) {
-    const view = (this.view = new DataView(file));
-    if (file.byteLength > 4 && view.getUint32(0, true) === OLD) throw new NotASheet('old');
-    let end = file.byteLength - 22;
-    while (end >= 0 && end > file.byteLength - END_MAX && view.getUint32(end, true) !== END) end -= 1;
-    if (end < 0 || view.getUint32(end, true) !== END) throw new NotASheet('other');
-    let at = view.getUint32(end + 16, true);
-    for (let n = view.getUint16(end + 10, true); n > 0 && at + 46 <= end && view.getUint32(at, true) === ENTRY; n--) {
-      const [name, more, note] = [28, 30, 32].map((of) => view.getUint16(at + of, true)) as [number, number, number];
-      this.entries.set(new TextDecoder().decode(new Uint8Array(file, at + 46, name)), { at: view.getUint32(at + 42, true), size: view.getUint32(at + 20, true), packed: view.getUint16(at + 10, true) === 8 });
-      at += 46 + name + more + note;
-    }
+  constructor(private readonly file: Uint8Array) {}
+
+  has(name: string): boolean {
+    let found = false;
+    unzipSync(this.file, {
+      filter(entry) {
+        found ||= entry.name === name;
+        return false;
+      },
+    });
+    return found;
   }
 
-  has = (name: string): boolean => this.entries.has(name);
-
   /** A file in it as XML; an empty one if there is none. */
-  async xml(name: string): Promise<Document> {
-    const entry = this.entries.get(name);
-    if (!entry) return new DOMParser().parseFromString('<none/>', 'application/xml');
-    const from = entry.at + 30 + this.view.getUint16(entry.at + 26, true) + this.view.getUint16(entry.at + 28, true);
-    let stream: ReadableStream<Uint8Array> = new Blob([this.file.slice(from, from + entry.size)]).stream();
-    if (entry.packed) stream = stream.pipeThrough(new DecompressionStream('deflate-raw') as ReadableWritablePair<Uint8Array, Uint8Array>);
-    const [reader, decoder, parts] = [stream.getReader(), new TextDecoder(), [] as string[]];
-    const withoutEmptyRows = emptyRowDropper();
-    for (let next = await reader.read(); !next.done; next = await reader.read()) {
-      this.left -= next.value.byteLength;
-      if (this.left < 0) throw new NotASheet('large');
-      parts.push(withoutEmptyRows(decoder.decode(next.value, { stream: true })));
-    }
-    return new DOMParser().parseFromString(parts.join(''), 'application/xml');
+  xml(name: string): Document {
+    const { [name]: bytes } = unzipSync(this.file, {
+      filter: (entry) => {
+        if (entry.name !== name) return false;
+        // fflate keeps no more bytes than an entry declares.
+        this.left -= entry.originalSize;
+        if (this.left < 0) throw new NotASheet('large');
+        return true;
+      },
+    });
+    return new DOMParser().parseFromString(bytes ? withoutEmptyRows(new TextDecoder().decode(bytes)) : '<none/>', 'application/xml');
   }
 }
 
@@ -131,8 +124,8 @@ function strikesOf(styles: Document): boolean[] {
   return all(styles, 'cellXfs').flatMap((of) => own(of, 'xf')).map((xf) => fonts[Number(xf.getAttribute('fontId'))] ?? false);
 }
 
-async function excel(zip: Zip, withHidden: boolean, withZeros: boolean): Promise<Sheet[]> {
-  const [book, links, shared, styles] = await Promise.all(['xl/workbook.xml', 'xl/_rels/workbook.xml.rels', 'xl/sharedStrings.xml', 'xl/styles.xml'].map((name) => zip.xml(name))) as [Document, Document, Document, Document];
+function excel(zip: Zip, withHidden: boolean, withZeros: boolean): Sheet[] {
+  const [book, links, shared, styles] = ['xl/workbook.xml', 'xl/_rels/workbook.xml.rels', 'xl/sharedStrings.xml', 'xl/styles.xml'].map((name) => zip.xml(name)) as [Document, Document, Document, Document];
   const [colours, strikes] = [fillsOf(styles), strikesOf(styles)];
   const targets = new Map(all(links, 'Relationship').map((link) => [link.getAttribute('Id'), link.getAttribute('Target') ?? '']));
   const texts = all(shared, 'si').map(textOf);
@@ -152,7 +145,7 @@ async function excel(zip: Zip, withHidden: boolean, withZeros: boolean): Promise
     if (hidden && !withHidden) continue;
     // The link's id has the prefix of its own namespace, whatever that is called.
     const target = targets.get([...sheet.attributes].find((a) => a.localName === 'id' && a.prefix)?.value ?? '') ?? '';
-    const page = await zip.xml(target.startsWith('/') ? target.slice(1) : `xl/${target}`);
+    const page = zip.xml(target.startsWith('/') ? target.slice(1) : `xl/${target}`);
     let last = 0;
     const rows = all(page, 'row');
     let isCut = rows.slice(LINES_MAX).some((row) => row.textContent);
@@ -179,8 +172,8 @@ async function excel(zip: Zip, withHidden: boolean, withZeros: boolean): Promise
   return sheets;
 }
 
-async function open(zip: Zip, withZeros: boolean): Promise<Sheet[]> {
-  const book = await zip.xml('content.xml');
+function open(zip: Zip, withZeros: boolean): Sheet[] {
+  const book = zip.xml('content.xml');
   const colours = new Map(all(book, 'style').map((style) => [named(style, 'name'), all(style, 'table-cell-properties').map((of) => named(of, 'background-color')).join('').replace(/^(transparent|#ffffff)$/, '')]));
   const stylesWith = (part: string, test: (of: Element) => boolean) => new Set(all(book, 'style').filter((style) => all(style, part).some(test)).map((style) => named(style, 'name')));
   const hiddenTables = stylesWith('table-properties', (of) => named(of, 'display') === 'false');
@@ -220,10 +213,11 @@ async function open(zip: Zip, withZeros: boolean): Promise<Sheet[]> {
   });
 }
 
-/** The tables of a spreadsheet that have anything in them. `withZeros` reads postcodes and phone numbers as they are shown. Throws [`NotASheet`]. */
+/** The tables of a spreadsheet that have anything in them. `withZeros` reads postcodes and phone numbers as they are shown. Throws [`NotASheet`], or fflate's error if the archive is damaged. */
 export async function sheetsOf(file: ArrayBuffer, { withHidden = false, withZeros = false } = {}): Promise<Sheet[]> {
-  const zip = new Zip(file);
-  const sheets = zip.has('xl/workbook.xml') ? await excel(zip, withHidden, withZeros) : zip.has('content.xml') ? await open(zip, withZeros) : undefined;
+  if (file.byteLength > 4 && new DataView(file).getUint32(0, true) === OLD) throw new NotASheet('old');
+  const zip = new Zip(new Uint8Array(file));
+  const sheets = zip.has('xl/workbook.xml') ? excel(zip, withHidden, withZeros) : zip.has('content.xml') ? open(zip, withZeros) : undefined;
   if (!sheets) throw new NotASheet('other');
   return sheets.filter(({ lines, hidden }) => lines.length && (withHidden || !hidden));
 }

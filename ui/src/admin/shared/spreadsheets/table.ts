@@ -1,10 +1,11 @@
 //! Tables of seats as people save them: text taken apart into lines and cells, the line that names the columns, and which column is
 //! which. What is sent to the server is written anew; it knows which line of the file each of its lines is.
 
+import Papa from 'papaparse';
 import type { Plan } from '$admin/shared/plans/plan';
 
 /** A line with anything in it, by its number in the file; of a spreadsheet also the colours of its cells, and whether it is hidden or struck through. */
-export type Line = { line: number; cells: string[]; fills?: string[]; hidden?: boolean; struck?: boolean };
+export type Line = { line: number; cells: string[]; fills?: string[]; hidden?: boolean; struck?: boolean; hasStrayQuote?: boolean };
 
 export const COLUMNS = ['section', 'row', 'seat', 'category', 'x', 'y', 'attributes', 'area', 'capacity', 'id'] as const;
 export type Column = (typeof COLUMNS)[number];
@@ -35,43 +36,20 @@ const LOOKED_AT = 65_536;
 /** A name by its letters and figures alone: `Platz-Nr.` is `platznr`, `Sıra` is `sira`. */
 export const squeezed = (name: string): string => name.normalize('NFKC').toLowerCase().replace(/ı/g, 'i').replace(/i\u0307/g, 'i').replace(/[^\p{L}\p{N}]/gu, '');
 
-/** Takes a text apart. A quote that is never closed ends with the text: the server names its line. */
+/** Takes a text apart. A line with a stray quotation mark may have swallowed the next ones, so its file must be refused. */
 export function linesOf(text: string, delimiter: string): Line[] {
   const lines: Line[] = [];
-  const blank = /[^\S\r\n]/;
-  let [cells, cell, line, began, at]: [string[], string, number, number, number] = [[], '', 1, 1, 0];
-  const end = () => {
-    cells.push(plain(cell.trim()));
-    if (cells.some(Boolean)) lines.push({ line: began, cells });
-    [cells, cell] = [[], ''];
-  };
-  while (at < text.length) {
-    const c = text[at] as string;
-    if (c === '"' && !cell.trim()) {
-      cell = '';
-      for (at += 1; at < text.length; at++) {
-        if (text[at] === '"' && text[++at] !== '"') break;
-        if (text[at] === '\n' || (text[at] === '\r' && text[at + 1] !== '\n')) line += 1;
-        cell += text[at] ?? '';
-      }
-      while (at < text.length && text[at] !== delimiter && blank.test(text[at] as string)) at += 1;
-    } else if (c === delimiter) {
-      cells.push(plain(cell.trim()));
-      cell = '';
-      at += 1;
-    } else if (c === '\n' || c === '\r') {
-      end();
-      at += c === '\r' && text[at + 1] === '\n' ? 2 : 1;
-      began = line += 1;
-    } else {
-      // Up to whatever ends the cell, at once: a table has a million of them.
-      let to = at + 1;
-      while (to < text.length && text[to] !== delimiter && text[to] !== '\n' && text[to] !== '\r') to += 1;
-      cell += text.slice(at, to);
-      at = to;
-    }
-  }
-  end();
+  let line = 1;
+  // Papa Parse takes one kind of line end, but a file that was edited by hand may have several.
+  Papa.parse(text.replace(/\r\n?/g, '\n') + '\n', {
+    delimiter,
+    newline: '\n',
+    step({ data, errors }) {
+      const cells = data.map((cell) => plain(cell.trim()));
+      if (cells.some(Boolean)) lines.push(errors.length ? { line, cells, hasStrayQuote: true } : { line, cells });
+      line += data.join('').split('\n').length;
+    },
+  });
   return lines;
 }
 
@@ -137,16 +115,21 @@ export function numberOf(text: string): number | undefined {
   return Number.isFinite(number) ? number : undefined;
 }
 
-const quoted = (cell: string): string => (/[",\r\n]|^\s|\s$/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
-
 /** The table for the server, and for each of its lines, from 1, the one of the file that it comes from. */
 export function csvOf(lines: Line[], header: number, columns: readonly Column[], cell: (line: Line, column: Column) => string): { text: string; from: number[] } {
-  const seats = lines.map((line) => columns.map((column) => quoted(cell(line, column).replace(/[\r\n]+/g, ' '))).join(','));
-  return { text: `${[columns.join(','), ...seats].join('\n')}\n`, from: [0, header, ...lines.map(({ line }) => line)] };
+  const seats = lines.map((line) => columns.map((column) => cell(line, column).replace(/[\r\n]+/g, ' ')));
+  return { text: `${Papa.unparse([columns, ...seats], { newline: '\n' })}\n`, from: [0, header, ...lines.map(({ line }) => line)] };
 }
 
-/** A cell that no spreadsheet takes for a formula: what begins like one is led by an apostrophe, which `plain` takes away again. */
-const harmless = (text: string): string => (/^\s*[=+\-@\t\r\n]/.test(text) && numberOf(text) === undefined ? `'${text}` : text);
+/** Papa Parse's own pattern misses a formula after a space, and one in a cell of several lines. */
+const FORMULA = /^\s*[=+@-]|^[\t\r\n]/;
+
+/** A file for spreadsheets. What begins like a formula is led by an apostrophe, which `plain` takes away again. */
+export function csvForExcel(rows: readonly (readonly unknown[])[]): string {
+  const quotes = (cell: unknown) => String(cell).includes(';');
+  // Excel takes it for UTF-8 by its mark.
+  return `\ufeff${Papa.unparse(rows, { escapeFormulae: FORMULA, quotes })}\r\n`;
+}
 const plain = (text: string): string => text.replace(/^'(?=\s*[=+\-@])/, '');
 
 /** A plan as a table that it can be imported from: its seats and areas, without what is only drawn. */
@@ -159,6 +142,5 @@ export function csvOfPlan({ places, rows, sections, categories, areas }: Plan): 
     const at = (shape as { position?: { x: number; y: number } } | null)?.position;
     return [sections[section]?.name, '', '', categories[category ?? 0]?.name, at?.x, at?.y, '', name, capacity, id];
   });
-  // Excel takes it for UTF-8 by its mark.
-  return `\ufeff${[COLUMNS, ...seats, ...standing].map((line) => line.map((cell) => quoted(harmless(String(cell ?? '')))).join(',')).join('\r\n')}\r\n`;
+  return csvForExcel([COLUMNS, ...seats, ...standing]);
 }
