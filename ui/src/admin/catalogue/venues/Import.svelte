@@ -13,7 +13,7 @@
   import type { Mark } from './plan-canvas';
   import Stored from './Stored.svelte';
   import { COLUMNS, type Line } from '$admin/shared/spreadsheets/table';
-  import { CODE_PAGES, type CodePage } from '$admin/shared/spreadsheets/text';
+  import CharsetQuestion from '$admin/shared/spreadsheets/CharsetQuestion.svelte';
   import { isAboutPlan, plansOf } from './trial.svelte';
   import { word } from './words';
 
@@ -84,7 +84,7 @@
 
 <svelte:window ondragover={(e) => e.preventDefault()} ondrop={drop} />
 <Head title={word('venues.import')} sub={venue?.name} back={{ href: '/admin/venues', name: word('venues') }}>
-  {#if it.file && !it.refused && !it.done}
+  {#if it.file && !it.refused && !it.asksCharset && !it.done}
     {#if why}<span class="small dim" id="why" role="status">{why}</span>{/if}
     <button class="button main" type="button" aria-describedby={why ? 'why' : undefined} disabled={work.busy || !it.trial.answer || !it.name.trim()} onclick={() => work.do(() => it.save())}>{it.trial.answer ? word('venues.store', { n: it.trial.answer.places }) : word('venues.store.none')}</button>
   {/if}
@@ -92,10 +92,13 @@
 {#if work.problem}<Refusal problem={work.problem} />{/if}
 {#if other}<Refusal problem={other} retry={() => it.ask()} />{/if}
 
+{#if it.charset && !it.refused && !it.done}
+  <CharsetQuestion choice={it.charset} disabled={work.busy} onchoose={(charset) => it.read(charset)} />
+{/if}
 {#if it.done}
   <Stored {...it.done} onmore={() => (it = new Importing(id))} />
 {:else if !it.file || it.refused}
-  {#if it.refused}<div class="note bad" role="alert"><p><strong>{it.file}</strong></p><p>{word(`venues.file.${it.refused}`)}</p></div>{/if}
+  {#if it.refused}<div class="note bad" role="alert"><p><strong>{it.file}</strong></p><p>{it.refused}</p></div>{/if}
   <!-- svelte-ignore a11y_no_static_element_interactions -->
   <div class="card empty drop" class:over ondragenter={() => (over = true)} ondragleave={() => (over = false)}>
     <h2>{word('venues.drop')}</h2>
@@ -103,15 +106,14 @@
     {@render pickFile(true)}
     <p><button class="button quiet" type="button" onclick={() => download(new Blob([EXAMPLE], { type: 'text/csv' }), 'seats.csv')}>{word('venues.example')}</button> <a class="button quiet" href="/admin/plan-generate/{id}">{word('venues.generate')}</a></p>
   </div>
+{:else if it.asksCharset}
+  <p class="row"><strong>{it.file}</strong> {@render pickFile(false)}</p>
 {:else}
   <section class="card" aria-labelledby="columns">
     <header>
       <h2 id="columns">{it.file}</h2>
       {#if it.sheets.length > 1}
         <label>{word('venues.sheet')} <select class="input" value={it.sheet} onchange={(e) => it.choose(Number(e.currentTarget.value))}>{#each it.sheets as { name }, i (i)}<option value={i}>{name}</option>{/each}</select></label>
-      {/if}
-      {#if it.page}
-        <label>{word('venues.page')} <select class="input" value={it.page} onchange={(e) => it.read(e.currentTarget.value as CodePage)}>{#each Object.entries(CODE_PAGES) as [page, name] (page)}<option value={page}>{word(`venues.page.${name}`)}</option>{/each}</select></label>
       {/if}
       <span class="push">{@render pickFile(false)}</span>
     </header>

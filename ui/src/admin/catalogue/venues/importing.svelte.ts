@@ -1,15 +1,15 @@
 //! A file on its way to a seating plan: what is in it, which column is which, and what the server says of it. It outlives the page, so
 //! that nothing is lost when a session ends meanwhile. Deliberately not here: how it looks (`Import.svelte`).
+import { t } from 'texts:admin-text-files';
 import { client, given, type Schemas } from '$lib/api/client';
 import { store, stored } from '$lib/api/storage';
 import { toldStaff } from '$lib/api/problem';
-import { language } from '$lib/i18n/words.svelte';
 import { isDrawn, tableOfDrawing } from './drawn';
 import { type Made, ofForm, ofTable, seatsIn } from './making';
 import { seatBySeat } from './ranges';
 import type { NotASheet, Sheet } from '$admin/shared/spreadsheets/sheets';
 import { type Column, COLUMNS, columnsOf, csvOf, headerOf, isNamed, type Line, missing, type Remembered, squeezed, tableOf } from '$admin/shared/spreadsheets/table';
-import { type CodePage, textOf } from '$admin/shared/spreadsheets/text';
+import { type CharsetChoice, textOf } from '$admin/shared/spreadsheets/text';
 import { isAboutPlan, keep, Trial } from './trial.svelte';
 import { word } from './words';
 
@@ -29,7 +29,8 @@ const USUAL_SHEET = /^(sheet|tabelle|table|blatt|sayfa|tablo)?\s*\d*$/i;
 export class Importing {
   file = $state('');
   name = $state('');
-  refused: 'old' | 'other' | 'large' | undefined = $state();
+  /** Why the file cannot be read. */
+  refused = $state('');
   sheets: Sheet[] = $state.raw([]);
   sheet = $state(0);
   /** Whether the sheet is drawn like the hall, with a seat in each cell. */
@@ -38,7 +39,7 @@ export class Importing {
   columns: (Column | '')[] = $state([]);
   /** For all seats, where the table has no such column. */
   all = $state({ section: '', category: '' });
-  page: CodePage | undefined = $state();
+  charset: CharsetChoice | undefined = $state.raw();
   json: string | undefined = $state.raw();
   /** The plan at last, and whether the venue had it already. */
   done: { plan: Plan; known: boolean } | undefined = $state.raw();
@@ -49,6 +50,7 @@ export class Importing {
 
   constructor(readonly venue: string) {}
 
+  readonly asksCharset = $derived(!!this.charset && !this.charset.chosen);
   private readonly written = $derived(this.sheets[this.sheet]?.lines ?? []);
   readonly canBeDrawn = $derived(isDrawn(this.written));
   /** The section where the table has none: as the sheet is called, if somebody named it. */
@@ -92,9 +94,9 @@ export class Importing {
   }
 
   async take(file: File): Promise<void> {
-    Object.assign(this, { file: file.name, name: stored<Record<string, string>>(CALLED, {})[file.name] ?? file.name.replace(/\.\w+$/, '').replace(/[_-]+/g, ' ').trim(), refused: undefined, sheets: [], json: undefined, page: undefined, done: undefined });
+    Object.assign(this, { file: file.name, name: stored<Record<string, string>>(CALLED, {})[file.name] ?? file.name.replace(/\.\w+$/, '').replace(/[_-]+/g, ' ').trim(), refused: '', sheets: [], json: undefined, charset: undefined, done: undefined });
     this.trial.ask();
-    if (file.size > BYTES_MAX) return void (this.refused = 'large');
+    if (file.size > BYTES_MAX) return void (this.refused = word('venues.file.large'));
     this.bytes = await file.arrayBuffer();
     const [first, second] = new Uint8Array(this.bytes);
     // `PK`, or what Excel wrote before 2007.
@@ -103,7 +105,7 @@ export class Importing {
       try {
         this.sheets = await sheetsOf(this.bytes);
       } catch (error) {
-        this.refused = (error as NotASheet).why ?? 'other';
+        this.refused = word(`venues.file.${(error as NotASheet).why ?? 'other'}`);
         return;
       }
       const whole = ({ lines }: Sheet) => !missing(new Set(columnsOf(lines.find(({ line }) => line === headerOf(lines))?.cells ?? [], stored<Remembered>(CHOSEN, {})))).length;
@@ -112,16 +114,20 @@ export class Importing {
     } else this.read();
   }
 
-  /** Reads the text, in a code page if one was chosen. */
-  read(chosen?: CodePage): void {
+  /** Reads the text, in a character set if one was chosen. */
+  read(chosen?: string): void {
     if (!this.bytes) return;
-    const { text, page } = textOf(this.bytes, language(), chosen);
-    this.page = page;
+    const { text, charset } = textOf(this.bytes, chosen);
+    this.charset = charset;
+    if (text === undefined) return void (this.refused = charset ? '' : t('text_file.unreadable'));
     if (/^\s*[{[]/.test(text)) {
       this.json = text;
       return this.ask();
     }
-    this.sheets = [{ name: '', lines: tableOf(text) }];
+    const lines = tableOf(text);
+    const broken = lines.find(({ hasStrayQuote }) => hasStrayQuote);
+    if (broken) return void (this.refused = t('text_file.stray_quote', { line: String(broken.line) }));
+    this.sheets = [{ name: '', lines }];
     this.choose(0);
   }
 

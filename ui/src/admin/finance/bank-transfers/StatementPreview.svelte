@@ -7,6 +7,7 @@
   import { Work } from '$lib/components/work.svelte';
   import { Latest } from '$admin/kit/latest';
   import Refusal from '$admin/kit/Refusal.svelte';
+  import CharsetQuestion from '$admin/shared/spreadsheets/CharsetQuestion.svelte';
   import StatementColumnFields from './StatementColumnFields.svelte';
   import { isComplete, type Role } from './columns';
   import StatementImportSummary from './StatementImportSummary.svelte';
@@ -36,6 +37,8 @@
   /** The first preview with the saved columns. Later ones leave out what has been answered. */
   let unanswered: Schemas['BankPreview'] | undefined = $state.raw();
   let answers: Answers = $state.raw({});
+  /** Unlike the other answers, it does not depend on the columns. */
+  let charset: string | undefined;
   let problem: Problem | undefined = $state.raw();
   /** The mapping that staff are editing. An import uses only a saved one, so it has to wait until they are done. */
   let draft: Role[] | undefined = $state.raw();
@@ -46,6 +49,7 @@
   const isBusy = $derived(work.busy || isImporting || progress !== undefined);
   const isCurrent = $derived(!problem && (!draft || isComplete(draft)));
   const summary = $derived(isCurrent ? preview?.summary : undefined);
+  const asksCharset = $derived(!!preview?.charset && !preview.charset.chosen);
   const isInDoubt = $derived(
     !!preview?.questions.ambiguous_date || (!!preview?.questions.unsigned_lines.length && !answers.outgoing),
   );
@@ -63,6 +67,12 @@
     void load();
   }
 
+  function readAs(chosen: string): void {
+    // The headings may read differently now, and so may the lines that the other questions show.
+    [charset, unanswered, answers] = [chosen, undefined, {}];
+    void load();
+  }
+
   async function load(roles?: Role[]): Promise<void> {
     if (roles) [unanswered, answers] = [undefined, {}];
     [draft, problem, progress] = [roles, undefined, undefined];
@@ -72,13 +82,13 @@
       read: (signal) =>
         previewStatement(
           file,
-          { ...answers, roles: roles?.join(',') },
+          { ...answers, charset, roles: roles?.join(',') },
           (share) => signal.aborted || (progress = share),
         ),
       onvalue: (result) => {
         [preview, progress] = [result, undefined];
         if (!roles && result.summary) unanswered ??= result;
-        if (!roles && !result.summary) edit();
+        if (!roles && !result.summary && !asksCharset) edit();
       },
       onproblem: (refusal) => ([problem, progress] = [refusal, undefined]),
     });
@@ -100,7 +110,9 @@
     if (isBusy || isInDoubt) return;
     let result: Schemas['BankImport'] | undefined;
     [isImporting, progress] = [true, 0];
-    await work.do(async () => (result = await importStatement(file, answers, (share) => (progress = share))));
+    // The import must read the file as the preview did, whatever the server remembers by then.
+    const all = { ...answers, charset: preview?.charset?.chosen ?? undefined };
+    await work.do(async () => (result = await importStatement(file, all, (share) => (progress = share))));
     [isImporting, progress] = [false, undefined];
     onchange();
     if (result) onfinish(result);
@@ -129,6 +141,7 @@
   {:else if problem}
     <Refusal {problem} retry={() => load(draft)} />
   {/if}
+  {#if preview?.charset}<CharsetQuestion choice={preview.charset} disabled={isImporting} onchoose={readAs} />{/if}
   {#if draft && preview?.columns}
     {const { fingerprint } = $derived(preview.columns)}
     <StatementColumnFields
@@ -193,7 +206,7 @@
     {:else if draft}
       <span class="dim">{t('bank.columns.first')}</span>
     {:else}
-      {#if isInDoubt}<span class="dim">{t('bank.ask.first')}</span>{/if}
+      {#if isInDoubt || asksCharset}<span class="dim">{t('bank.ask.first')}</span>{/if}
       {#if preview?.columns?.saved}<span class="dim">{t('bank.columns.saved')}</span>{/if}
     {/if}
   </p>

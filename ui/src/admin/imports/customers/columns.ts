@@ -53,16 +53,6 @@ function knownIn({ cells }: Line): number {
   return new Set(read.flatMap(({ detail, marketing }) => detail ?? (marketing ? 'marketing' : []))).size;
 }
 
-/** The most headings that one of the first lines has with a clear meaning. */
-export function countHeadings(lines: Line[]): number {
-  const isClear = (heading: string) => {
-    const { detail, marketing } = readHeading(heading);
-    return detail ?? (marketing && marketing.kind !== 'unsure');
-  };
-  const titles = lines.slice(0, TITLES_MAX).filter(({ cells }) => !cells.some(hasEmail));
-  return Math.max(0, ...titles.map(({ cells }) => cells.filter(isClear).length));
-}
-
 /** The number of the line with the headings, or 0. A line with an e-mail address is a customer. */
 export function headingLine(lines: Line[]): number {
   const known = lines.slice(0, TITLES_MAX).map(knownIn);

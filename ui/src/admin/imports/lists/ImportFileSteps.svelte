@@ -1,10 +1,10 @@
-<!-- The steps with which every import begins: the file, its sheet, encoding and headings, and what its columns are. -->
+<!-- The steps with which every import begins: the file, its character set, sheet and headings, and what its columns are. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { t } from 'texts:admin-customers+admin-lists+admin-moving';
   import type { Work } from '$lib/components/work.svelte';
   import FileField from '$admin/kit/FileField.svelte';
-  import { CODE_PAGES, type CodePage } from '$admin/shared/spreadsheets/text';
+  import CharsetQuestion from '$admin/shared/spreadsheets/CharsetQuestion.svelte';
   import ImportColumnFields from './ImportColumnFields.svelte';
   import type { Column } from './columns';
   import type { ListFile } from './list-file.svelte';
@@ -47,7 +47,10 @@
     event.preventDefault();
     onsubmit?.();
   }
-  const readAs = (page?: CodePage) => void work.do(() => list.read(page));
+  function readAs(charset: string): void {
+    onchange?.();
+    void list.read(charset);
+  }
 </script>
 
 <svelte:window ondragover={(event) => event.preventDefault()} ondrop={drop} />
@@ -59,6 +62,9 @@
   error={list.error}
   onchange={pick}
 />
+{#if list.charset && !isSettled}
+  {#key list.file}<CharsetQuestion choice={list.charset} disabled={work.busy} onchoose={readAs} />{/key}
+{/if}
 {#if !list.tables}
   <p>
     <button class="button quiet" type="button" onclick={() => saveTemplate(template)}>{t('lists.template')}</button>
@@ -73,16 +79,6 @@
             <span>{t('moving.sheet')}</span>
             <select bind:value={() => list.sheet, (sheet) => list.chooseSheet(sheet)}>
               {#each list.sheets as { name }, at (at)}<option value={at}>{name}</option>{/each}
-            </select>
-          </label>
-        {/if}
-        {#if list.tables.page}
-          <label class="field">
-            <span>{t('moving.page')}</span>
-            <select bind:value={() => list.tables?.page, readAs}>
-              {#each Object.entries(CODE_PAGES) as [page, name] (page)}
-                <option value={page}>{t(`moving.page.${name}`)}</option>
-              {/each}
             </select>
           </label>
         {/if}

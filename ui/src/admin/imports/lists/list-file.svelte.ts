@@ -1,16 +1,17 @@
 // The file that staff have chosen to import, and how it is read: its sheet, its headings and its columns.
 import { t } from 'texts:admin-customers+admin-moving';
-import { language } from '$lib/i18n/words.svelte';
 import type { First } from '$admin/imports/tickets/when';
 import { NotASheet, type Sheet } from '$admin/shared/spreadsheets/sheets';
 import type { Line } from '$admin/shared/spreadsheets/table';
-import type { CodePage } from '$admin/shared/spreadsheets/text';
+import type { CharsetChoice } from '$admin/shared/spreadsheets/text';
 import { type Column, type Menu, withMeaning } from './columns';
-import { type Format, type Tables, tablesOf, Unreadable } from './read-tables';
+import { type Format, tablesOf, Unreadable } from './read-tables';
 
 export class ListFile {
   file: File | undefined = $state.raw();
-  tables: Tables | undefined = $state.raw();
+  tables: Sheet[] | undefined = $state.raw();
+  /** Set for a file that is not in Unicode. It has no tables until staff have chosen. */
+  charset: CharsetChoice | undefined = $state.raw();
   error = $state('');
   sheet = $state(0);
   /** The line with the headings, or 0. */
@@ -18,7 +19,7 @@ export class ListFile {
   columns: Column[] = $state.raw([]);
   /** What staff have said about dates such as 05/06. */
   first: First | undefined = $state();
-  readonly sheets = $derived(this.tables?.sheets ?? []);
+  readonly sheets = $derived(this.tables ?? []);
   readonly lines = $derived(this.sheets[this.sheet]?.lines ?? []);
 
   constructor(
@@ -29,16 +30,18 @@ export class ListFile {
 
   take(file: File): Promise<void> {
     this.file = file;
+    this.charset = undefined;
     return this.read();
   }
 
   /** Opens the visible sheet in which most columns are recognised. */
-  async read(page?: CodePage): Promise<void> {
+  async read(chosenCharset?: string): Promise<void> {
     this.error = '';
     try {
-      this.tables = this.file && (await tablesOf(this.file, language(), page, this.format));
+      const read = this.file && (await tablesOf(this.file, this.format, chosenCharset));
+      [this.tables, this.charset] = [read?.sheets, read?.charset];
     } catch (thrown) {
-      this.tables = undefined;
+      this.tables = this.charset = undefined;
       this.error = whyUnreadable(thrown);
     }
     const knownColumns = ({ lines, hidden }: Sheet) =>

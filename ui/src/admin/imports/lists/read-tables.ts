@@ -1,26 +1,24 @@
 // Reads the tables of a spreadsheet or a text file.
-import { countHeadings, headingLine } from '$admin/imports/customers/columns';
+import { t } from 'texts:admin-text-files';
+import { headingLine } from '$admin/imports/customers/columns';
 import { MEANT } from '$admin/imports/customers/headings';
 import { NotASheet, type Sheet, sheetsOf } from '$admin/shared/spreadsheets/sheets';
 import { type Line, tableOf } from '$admin/shared/spreadsheets/table';
-import { CODE_PAGES, type CodePage, decoded, isBinary, textOf } from '$admin/shared/spreadsheets/text';
+import { type CharsetChoice, textOf } from '$admin/shared/spreadsheets/text';
 
-/** `page` is set if the encoding had to be guessed. */
-export type Tables = { sheets: Sheet[]; page?: CodePage };
+/** There are no `sheets` until the `charset` is chosen, if the file needs one. */
+export type Tables = { sheets?: Sheet[]; charset?: CharsetChoice };
 /** What differs between files of people and files of tickets. */
 export type Format = {
   accept: string;
   sheetsOf: (bytes: ArrayBuffer) => Promise<Sheet[]>;
   linesOf: (text: string) => Line[];
-  /** How many headings are recognised at the start of a text. */
-  countHeadings: (text: string) => number;
   headingLine: (lines: Line[]) => number;
 };
 /** Its message is shown to staff. */
 export class Unreadable extends Error {}
 
 const BYTES_MAX = 40 * 1024 * 1024;
-const HEADING_BYTES = 16 * 1024;
 
 export const PEOPLE: Format = {
   accept: '.csv,.tsv,.txt,.xlsx,.ods',
@@ -30,31 +28,11 @@ export const PEOPLE: Format = {
     return sheets;
   },
   linesOf: (text) => tableOf(text, MEANT),
-  countHeadings: (text) => countHeadings(tableOf(text, MEANT)),
   headingLine,
 };
 
-/** What a wrong code page makes of a letter: a sign or a capital within a word, or a letter of another alphabet. */
-const GARBLED = [
-  /\p{L}(?:[^\p{L}\p{ASCII}\s‘’´–—…·\u00ad]|ƒ)+\p{L}/gu,
-  /\p{L}(?!\p{ASCII})\p{Lu}\p{Ll}/gu,
-  /[a-z][\p{sc=Cyrillic}\p{sc=Greek}]/giu,
-];
-const countGarbled = (text: string) => GARBLED.flatMap((sign) => text.match(sign) ?? []).length;
-
-/** The code page with the most recognised headings, and then the fewest garbled words. In a tie it is the `usual` one. */
-function likeliestPage(bytes: ArrayBuffer, usual: CodePage, format: Format): CodePage {
-  const start = bytes.slice(0, HEADING_BYTES);
-  const pages = [usual, ...(Object.keys(CODE_PAGES) as CodePage[])];
-  const tried = pages.map((page) => {
-    const text = decoded(start, page);
-    return { page, headings: format.countHeadings(text), garbled: countGarbled(text) };
-  });
-  return tried.sort((a, b) => b.headings - a.headings || a.garbled - b.garbled)[0]?.page ?? usual;
-}
-
 /** Throws `NotASheet` or `Unreadable` if the file cannot be read. */
-export async function tablesOf(file: Blob, language: string, chosen?: CodePage, format = PEOPLE): Promise<Tables> {
+export async function tablesOf(file: Blob, format = PEOPLE, chosenCharset?: string): Promise<Tables> {
   if (file.size > BYTES_MAX) throw new NotASheet('large');
   const bytes = await file.arrayBuffer();
   const [first, second] = new Uint8Array(bytes);
@@ -62,9 +40,14 @@ export async function tablesOf(file: Blob, language: string, chosen?: CodePage, 
   if ((first === 0x50 && second === 0x4b) || (first === 0xd0 && second === 0xcf)) {
     return { sheets: await format.sheetsOf(bytes) };
   }
-  const assumed = textOf(bytes, language, chosen);
-  const page = assumed.page && (chosen ?? likeliestPage(bytes, assumed.page, format));
-  const { text } = page === assumed.page ? assumed : textOf(bytes, language, page);
-  if (isBinary(text) || !text.trim()) throw new NotASheet('other');
-  return { sheets: [{ name: '', lines: format.linesOf(text) }], page };
+  const { text, charset } = textOf(bytes, chosenCharset);
+  if (text === undefined) {
+    if (charset) return { charset };
+    throw new Unreadable(t('text_file.unreadable'));
+  }
+  if (!text.trim()) throw new NotASheet('other');
+  const lines = format.linesOf(text);
+  const broken = lines.find(({ hasStrayQuote }) => hasStrayQuote);
+  if (broken) throw new Unreadable(t('text_file.stray_quote', { line: String(broken.line) }));
+  return { sheets: [{ name: '', lines }], charset };
 }

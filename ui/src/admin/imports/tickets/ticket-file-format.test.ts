@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { tablesOf } from '$admin/imports/lists/read-tables';
 import { linesOfTemplate, TEMPLATES } from '$admin/imports/lists/template';
 import { ticketColumns, TICKETS } from './ticket-file-format';
 import { read } from './testing';
@@ -16,11 +15,6 @@ test('they are not if one is empty, has the very name, was chosen before or is w
   expect(meanings('Order,Attendee name,Name\n1,Ann,Bo')).toEqual(['order', '', 'name']);
   expect(meanings('Order,Buyer name,Attendee name\n1,Ann,Bo', { attendeename: 'name' })).toEqual(['order', '', 'name']);
   expect(meanings('Order,Face value,Total paid\n1,20,15')).toEqual(['order', '', 'price']);
-});
-
-test('the code page is the one under which most headings are recognised', async () => {
-  const bytes = Uint8Array.from('Sipari\xfe no;S\xfdra;Koltuk\n1;A;2', (byte) => byte.charCodeAt(0));
-  expect((await tablesOf(new Blob([bytes]), 'en', undefined, TICKETS)).page).toBe('windows-1254');
 });
 
 test.each(['en', 'de', 'tr'])('the template in %s is read in full, without a question', (language) => {

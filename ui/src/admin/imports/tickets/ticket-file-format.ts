@@ -25,10 +25,6 @@ export const TICKETS: Format = {
     if (lines.length < 2 && !isNamed(lines, MEANT)) throw new NotASheet('other');
     return lines;
   },
-  countHeadings(text) {
-    const lines = tableOf(text, MEANT);
-    return namesIn(lines, headerOf(lines, MEANT)).filter((name) => MEANT.has(squeezed(name))).length;
-  },
   headingLine: (lines) => headerOf(lines, MEANT),
 };
 

@@ -1,21 +1,65 @@
-//! A file says the same, however it was saved.
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { device } from '$lib/api/storage';
 import { textOf } from './text';
 
-const utf16 = (text: string, mark: boolean, little: boolean) => {
-  const view = new DataView(new ArrayBuffer((text.length + Number(mark)) * 2));
-  [...(mark ? '\ufeff' : ''), ...text].forEach((c, i) => view.setUint16(i * 2, c.charCodeAt(0), little));
-  return view.buffer;
-};
-const SAID = 'Bereich;Reihe;Plätze\nRang;A;1\n';
+const TABLE = 'Bereich;Reihe;Plätze\nRang;A;1\n';
 
-test('marked or not, in UTF-8 or UTF-16', () => {
-  const encoded = (text: string) => new TextEncoder().encode(text).buffer as ArrayBuffer;
-  for (const file of [encoded(SAID), encoded(`\ufeff${SAID}`), ...[true, false].flatMap((mark) => [true, false].map((little) => utf16(SAID, mark, little)))]) expect(textOf(file, 'en')).toEqual({ text: SAID });
+const bytesOf = (text: string) => Uint8Array.from(text, (letter) => letter.charCodeAt(0)).buffer;
+const utf8 = (text: string) => new TextEncoder().encode(text).buffer;
+function utf16(text: string, isLittleEndian: boolean): ArrayBuffer {
+  const view = new DataView(new ArrayBuffer(text.length * 2));
+  for (let at = 0; at < text.length; at++) view.setUint16(at * 2, text.charCodeAt(at), isLittleEndian);
+  return view.buffer;
+}
+function samplesOf(bytes: string): Record<string, string> {
+  const readings = textOf(bytesOf(bytes)).charset?.readings ?? [];
+  return Object.fromEntries(readings.map(({ charset, sample }) => [charset, sample]));
+}
+
+beforeEach(() => void device.set('usher.charsets'));
+
+test('UTF-8, and UTF-16 with its mark, need no question', () => {
+  const marked = `\ufeff${TABLE}`;
+  for (const file of [utf8(TABLE), utf8(marked), utf16(marked, true), utf16(marked, false)]) {
+    expect(textOf(file)).toEqual({ text: TABLE });
+  }
 });
-test('in a code page that is assumed, or chosen', () => {
-  const file = Uint8Array.of(0xfe, 0x20, 0x41).buffer;
-  expect(textOf(file, 'de')).toEqual({ text: 'þ A', page: 'windows-1252' });
-  expect(textOf(file, 'tr')).toEqual({ text: 'ş A', page: 'windows-1254' });
-  expect(textOf(file, 'tr', 'windows-1252').text).toBe('þ A');
+
+test('UTF-16 without a mark, a file that belies its mark and a PDF are no text', () => {
+  const files = [utf16(TABLE, true), utf16('Name\nJo', false), bytesOf('\xef\xbb\xbfJ\xf6rg'), bytesOf('%PDF-1.7\xe2')];
+  for (const file of files) expect(textOf(file)).toEqual({});
+});
+
+test.each([
+  ['windows-1252', 'Zoë O’Neill €5', 'Zo\xeb O\x92Neill \x805'],
+  ['windows-1250', 'Łukasz Dvořák', '\xa3ukasz Dvo\xf8\xe1k'],
+  ['macintosh', 'Jörg Bär', 'J\x9arg B\x8ar'],
+  ['windows-1254', 'Ayşe Işık', 'Ay\xfee I\xfe\xfdk'],
+  ['windows-1251', 'Иван', '\xc8\xe2\xe0\xed'],
+])('a file in %s has no text until staff have recognised “%s”', (charset, name, bytes) => {
+  const table = `Name;Seat\n"${bytes}";1`;
+  expect(textOf(bytesOf(table)).text).toBeUndefined();
+  expect(samplesOf(table)[charset]).toBe(name);
+  expect(textOf(bytesOf(table), charset).text).toBe(`Name;Seat\n"${name}";1`);
+});
+
+test('the samples have the one name that tells two character sets apart, however late it comes', () => {
+  const samples = samplesOf('Name\nM\xfcller\nB\xe4r\nJ\xf6rg\nGro\xdf\nRen\xe9\nZo\xeb\nAy\xfee');
+  expect(samples['windows-1252']).toBe('Müller, Bär, Jörg, Groß, Ayþe');
+  expect(samples['windows-1254']).toBe('Müller, Bär, Jörg, Groß, Ayşe');
+});
+
+test('a character set that lacks one of the bytes is not offered', () => {
+  expect(samplesOf('Name\n\xd2scar')).not.toHaveProperty('windows-1253');
+});
+
+test('the answer is remembered for files with the same first line, unless they are in UTF-8', () => {
+  textOf(bytesOf('Name;Ort\r\nJ\xf6rg;Ulm'), 'windows-1252');
+  expect(textOf(bytesOf('Name;Ort\r\nB\xe4r;Ulm'))).toMatchObject({
+    text: 'Name;Ort\r\nBär;Ulm',
+    charset: { chosen: 'windows-1252' },
+  });
+  expect(textOf(utf8('Name;Ort\r\nBär;Ulm'))).toEqual({ text: 'Name;Ort\r\nBär;Ulm' });
+  expect(textOf(bytesOf('Name;Town\r\nB\x8ar;Ulm')).text).toBeUndefined();
+  expect(textOf(bytesOf('Name;Ort\rB\x8ar;Ulm')).text).toBeUndefined();
 });

@@ -1,45 +1,95 @@
-//! The text of a file, however it was saved: marked, UTF-8, or UTF-16. What is none of these is in a code page, which no byte tells:
-//! the usual one of the page's language is assumed, and somebody may choose another.
+// Turns a file into text. No byte says which character set a file outside Unicode has, so staff are asked.
+import { store, stored } from '$lib/api/storage';
 
-/** Code pages of spreadsheets, with whom they are usual for. */
-export const CODE_PAGES = { 'windows-1252': 'western', cp850: 'dos', macintosh: 'mac', 'windows-1250': 'central', 'windows-1254': 'turkish', 'windows-1251': 'cyrillic', 'windows-1253': 'greek' } as const;
-export type CodePage = keyof typeof CODE_PAGES;
-/** Bytes in which zeros are looked for: text has them in UTF-16 only. */
-const LOOKED_AT = 4_096;
+export const CHARSETS = [
+  'windows-1252',
+  'windows-1250',
+  'macintosh',
+  'windows-1254',
+  'windows-1251',
+  'windows-1253',
+  'windows-1257',
+  'iso-8859-15',
+] as const;
 
-/** The upper half of the code page of DOS, which browsers cannot decode. */
-const CP850 = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0';
+/** Some of a file's names as each character set reads them. The server asks about bank statements in this form too. */
+export type CharsetChoice = { chosen?: string | null; readings: { charset: string; sample: string }[] };
 
-export function decoded(file: ArrayBuffer, page: CodePage): string {
-  if (page !== 'cp850') return new TextDecoder(page).decode(file);
-  const units = new Uint16Array(new Uint8Array(file)).map((byte) => (byte < 128 ? byte : CP850.charCodeAt(byte - 128)));
-  return new TextDecoder('utf-16le').decode(units);
-}
+const MARKS = { 'utf-8': [0xef, 0xbb, 0xbf], 'utf-16le': [0xff, 0xfe], 'utf-16be': [0xfe, 0xff] };
+const ANSWERS = 'usher.charsets';
+const ANSWERS_MAX = 50;
+const START_BYTES = 4_096;
+const NAMES_SHOWN = 4;
+/** A sample has at most so many bytes of its cell before and after the letter in doubt. */
+const AROUND = 20;
+const CELL_ENDS = new Set(new TextEncoder().encode(',;|"\t\r\n'));
 
-/** UTF-16 that nothing announces: every other byte of its line ends and commas is zero. */
-function unmarked(bytes: Uint8Array): string | undefined {
-  const zeros = [0, 0];
-  const start = bytes.subarray(0, LOOKED_AT);
-  start.forEach((byte, i) => byte === 0 && (zeros[i % 2]! += 1));
-  const [high = 0, low = 0] = zeros;
-  const many = (n: number) => n * 40 >= start.length && n > 0;
-  return !high && many(low) ? 'utf-16le' : !low && many(high) ? 'utf-16be' : undefined;
-}
-
-/** The text, and the code page that was assumed for it, if one had to be. */
-export function textOf(file: ArrayBuffer, language: string, chosen?: CodePage): { text: string; page?: CodePage } {
-  const bytes = new Uint8Array(file);
-  const marked = bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : unmarked(bytes);
+function decode(bytes: Uint8Array, label: string): string | undefined {
   try {
-    return { text: new TextDecoder(marked ?? 'utf-8', { fatal: true }).decode(bytes) };
+    return new TextDecoder(label, { fatal: true }).decode(bytes);
   } catch {
-    const page = chosen ?? (language === 'tr' ? 'windows-1254' : 'windows-1252');
-    return { text: decoded(file, page), page };
+    return undefined;
   }
 }
 
-/** Whether this is the content of a picture, a PDF or the like. Some exports have a stray control character, but not many. */
+/** For each byte outside ASCII, the first cell that has it. */
+function cellsInDoubt(bytes: Uint8Array): Uint8Array[] {
+  const places = Array.from({ length: 128 }, (_, n) => bytes.indexOf(128 + n)).filter((at) => at >= 0);
+  const endsCell = (at: number) => at < 0 || at >= bytes.length || CELL_ENDS.has(bytes[at] ?? 0);
+  return places
+    .sort((a, b) => a - b)
+    .map((at) => {
+      let [from, to] = [at, at];
+      while (at - from < AROUND && !endsCell(from - 1)) from -= 1;
+      while (to - at < AROUND && !endsCell(to + 1)) to += 1;
+      return bytes.subarray(from, to + 1);
+    });
+}
+
+/** Two character sets get the same sample only if they read the whole file alike. */
+function readingsOf(bytes: Uint8Array): CharsetChoice['readings'] {
+  const cells = cellsInDoubt(bytes);
+  const readings = CHARSETS.map((charset) => ({
+    charset,
+    names: cells.map((cell) => decode(cell, charset)?.trim()),
+  })).filter(({ names }) => !names.includes(undefined));
+  const firstDifferences = readings.flatMap((one) =>
+    readings.map((other) => one.names.findIndex((name, at) => name !== other.names[at])),
+  );
+  return readings.map(({ charset, names }) => {
+    const shown = names.filter((_, at) => at < NAMES_SHOWN || firstDifferences.includes(at));
+    return { charset, sample: [...new Set(shown)].join(', ') };
+  });
+}
+
+/** Files from one program have the same first line and line end. It is hashed, because it may be about a person. */
+function keyOf(bytes: Uint8Array): string {
+  const [line = ''] = /^[^\r\n]*[\r\n]*/.exec(String.fromCharCode(...bytes.subarray(0, START_BYTES))) ?? [];
+  return `#${bytes.subarray(0, line.length).reduce((hash, byte) => (hash * 31 + byte) | 0, 0)}`;
+}
+
+/** Whether this is a picture, a PDF or the like. Some exports have a stray control character, but not many. */
 export function isBinary(text: string): boolean {
-  const start = [...text.slice(0, LOOKED_AT)];
-  return text.startsWith('%PDF-') || start.filter((letter) => letter < '\t' || (letter > '\r' && letter < '\x1a')).length * 50 > start.length;
+  const start = Array.from(text.slice(0, START_BYTES));
+  const controls = start.filter((letter) => letter < '\t' || (letter > '\r' && letter < '\x1a'));
+  return text.startsWith('%PDF-') || controls.length * 50 > start.length;
+}
+
+/**
+ * A file that is not in Unicode has a `charset` to choose, and no `text` until there is an answer, which is remembered
+ * for files like it. A file that is no text has neither.
+ */
+export function textOf(file: ArrayBuffer, answer?: string): { text?: string; charset?: CharsetChoice } {
+  const bytes = new Uint8Array(file);
+  const marked = Object.entries(MARKS).find(([, mark]) => mark.every((byte, at) => bytes[at] === byte))?.[0];
+  const text = decode(bytes, marked ?? 'utf-8');
+  if (text !== undefined) return isBinary(text) ? {} : { text };
+  if (marked || isBinary(String.fromCharCode(...bytes.subarray(0, START_BYTES)))) return {};
+
+  const key = keyOf(bytes);
+  const { [key]: remembered, ...others } = stored<Record<string, string>>(ANSWERS, {});
+  if (answer) store(ANSWERS, Object.fromEntries([...Object.entries(others), [key, answer]].slice(-ANSWERS_MAX)));
+  const readings = readingsOf(bytes);
+  const chosen = readings.find(({ charset }) => charset === (answer ?? remembered))?.charset;
+  return { text: chosen && decode(bytes, chosen), charset: { chosen, readings } };
 }
