@@ -153,13 +153,28 @@ async function mapAnswerAndUndo(page) {
   await row('L. Burdock').getByText('No order found').waitFor();
 }
 
-/** More donations than fit on one page are found by a search and ignored together. */
+/** More donations than fit on one page come in another character set. They are found by a search and ignored together. */
 async function ignoreDonations(page) {
   const donations = Array.from({ length: 52 }, (_, n) => [`${100 + n}.00`, `Patron ${n}`, 'Annual appeal']);
   await nav(page, 'Needs a decision');
-  await page.getByLabel('Choose files').setInputFiles(statement(...donations));
+  const file = statement(...donations);
+  // These bytes are “Dvořák” in windows-1250.
+  file.buffer = Buffer.from(file.buffer.toString().replace('Patron 51', 'Dvo\xf8\xe1k'), 'latin1');
+  await page.getByLabel('Choose files').setInputFiles(file);
+  const reading = page.getByRole('radio', { name: /Dvořák.*Central European/ });
+  await reading.waitFor();
+  assert.equal(await button(page, /^Import/).count(), 0);
+  await look(page, 'bank-charset');
+  await reading.check();
   await importAsReceived(page, 'Import 52 credits');
   await page.getByText('The newest 50 credits').waitFor();
+  await page.locator('tr[data-credit]', { hasText: 'Dvořák' }).waitFor();
+  await page.getByLabel('Choose files').setInputFiles(file);
+  await page.getByText('Read as “Central European”').waitFor();
+  await button(page, 'Change character set').click();
+  await page.getByRole('radio', { name: /Dvoøák/ }).first().check();
+  await page.locator('[data-preview] td', { hasText: 'Dvoøák' }).waitFor();
+  await button(page.locator('[data-preview]'), 'Cancel').click();
   await page.getByLabel('Payer, reference or amount').fill('appeal');
   await button(page, 'Select 52 without an order').click();
   await page.getByLabel('Select: Patron 0 ').uncheck();

@@ -127,9 +127,21 @@ export const customers = (demo) => ({
     const { owner, call } = await smallHouse(demo, 'Wick Hall');
     const page = await clerk(demo, '/admin/customers/import', owner);
     const dialog = page.getByRole('dialog');
-    await page
-      .getByLabel('CSV or Excel file')
-      .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(LIST, 'latin1') });
+    const file = { name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(LIST, 'latin1') };
+    await page.getByLabel('CSV or Excel file').setInputFiles(file);
+    const question = page.getByRole('group', { name: 'Which of these is spelt correctly?' });
+    await question.waitFor();
+    assert.equal(await button(page, 'Check 6 lines').count(), 0);
+    await look(page, 'customer-import-charset');
+    await question.getByRole('radio', { name: '(Mac)' }).check();
+    await page.locator('[data-sample]').getByText('Jˆrg M¸ller', { exact: true }).waitFor();
+    // The next file of this kind is read in the same way, and the answer can be corrected.
+    await page.reload();
+    await page.getByLabel('CSV or Excel file').setInputFiles(file);
+    await page.getByText('Read as “Mac”').waitFor();
+    await button(page, 'Change character set').click();
+    await question.getByRole('radio', { name: 'Müller, Jörg (Western European)' }).check();
+    await page.locator('[data-sample]').getByText('Jörg Müller', { exact: true }).waitFor();
     await button(page, 'Check 6 lines').click();
     await page.getByText('Einwilligung is filled in, and you haven’t chosen what it means. 1 line: 3').waitFor();
     await look(page, 'customer-import-withheld');

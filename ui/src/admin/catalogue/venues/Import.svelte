@@ -163,7 +163,7 @@
           </section>
         {/if}
       {:else if why}
-        <div class="card empty"><h2>{why}</h2>{#if it.missing.length}<p>{word('venues.missing.more')}</p>{/if}</div>
+        <div class="card empty"><h2>{why}</h2>{#if it.missing.length}<p>{word('venues.missing.more')}</p>{/if}{#if it.missing.includes('seat')}<p>{word('venues.missing.drawn')}</p>{/if}</div>
       {/if}
     </div>
     <aside class="card" aria-labelledby="check">

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { isDrawn, tableOfDrawing } from './drawn';
 import { tableOf } from '$admin/shared/spreadsheets/table';
 
-const names = { section: 'Stalls', category: (n: number) => `Category ${n}` };
+const names = { section: 'Stalls', usual: 'Standard', category: (n: number) => `Category ${n}` };
 const seats = (text: string) => tableOfDrawing(tableOf(text), names).slice(1).map(({ cells }) => cells.join(' '));
 
 test('seats stand where they are drawn, in rows that are named beside them', () => {
@@ -30,4 +30,23 @@ test('what is painted alike has one price, which a legend names', () => {
   const table = tableOfDrawing([line(1, 'A;1;2;3;4;5', ';red;red;red;red;red'), line(2, 'B;1;2;3;4;5', ';blue;blue;blue;blue;green'), line(4, ';Best seats', 'red;'), line(5, ';Good', ';blue')], names);
   expect(table[0]?.cells.at(-1)).toBe('category');
   expect([1, 6, 10].map((i) => table[i]?.cells.at(-1))).toEqual(['Best seats', 'Good', 'Category 3']);
+});
+
+const hall = (cell: (row: string, seat: number) => string) => ['A', 'BB'].map((row) => [1, 2, 0, 3, 4, 12].map((seat) => (seat ? cell(row, seat) : '')).join(',')).join('\n');
+
+test.each(['', '-', ' ', ' - ', '.', '/'])('a cell may have the row and the number, with “%s” between them', (mark) => {
+  const text = hall((row, seat) => `${row}${mark}${seat}`);
+  expect(isDrawn(tableOf(text))).toBe(true);
+  const all = seats(text);
+  expect([all.length, all[1], all[2], all[9]]).toEqual([10, 'Stalls A 2 40 30', 'Stalls A 3 80 30', 'Stalls BB 12 120 60']);
+});
+
+test.each(['Best:#', 'Best: #', '# Best', '# (Best)', '#:Best', '"#\nBest"'])('%j has a price band, and other seats get the usual one', (form) => {
+  const all = seats(hall((row, seat) => (row === 'A' ? form.replace('#', row + seat) : row + seat)));
+  expect([all[0], all[5]]).toEqual(['Stalls A 1 20 30 Best', 'Stalls BB 1 20 60 Standard']);
+});
+
+test('beside named seats may stand their section, their row and their numbers, and a plus marks a wheelchair space', () => {
+  const all = seats(',,1,2,3,4,5\nCircle,Row A,a1+,a2,a3,a4,a5\nCircle,,B1,B2,B3,B4,B5');
+  expect([all.length, all[0], all[5]]).toEqual([10, 'Circle A 1 20 30 wheelchair', 'Circle B 1 20 60 ']);
 });

@@ -8,6 +8,8 @@ const [ROWS_LEAST, SEATS_LEAST] = [2, 5];
 /** That is found out from so many lines. */
 const LOOKED_AT = 200;
 const NUMBER = /^\d{1,4}$/;
+/** `A1`, `A-1` or `AA 12`, with a price band before or after it. Audience1st marks a wheelchair space with a plus. */
+const NAMED = /^(?:(?<before>[^:]+):\s*)?(?<row>[a-z]{1,2})[ ./–-]{0,3}(?<number>\d{1,4}[a-z]?)(?<plus>\+)?(?:[\s:/(–-]+(?<after>\p{L}[^()]*)\)?)?$/iu;
 const STAGE = /^(bühne|buehne|stage|sahne|leinwand|screen|perde|orchester|orchestra)/i;
 const TITLE = /plan|\d{4}/i;
 /** `Reihe A`, `1. Reihe` and `Row 12:` are called A, 1 and 12. */
@@ -15,19 +17,27 @@ const rowName = (text: string): string => text.replace(/\b(reihe|row|sıra|sira)
 /** Longer names are none of rows. */
 const ROW_NAME_MAX = 3;
 
-type Cell = { column: number; text: string; fill: string };
+type Cell = { column: number; text: string; fill: string; named?: Named };
+/** What a cell such as `A1` says about its seat. */
+type Named = { row: string; number: string; category: string; attributes: string };
 type Row = { line: number; seats: Cell[]; texts: Cell[] };
 /** What is called so where the drawing does not say. */
-export type Names = { section: string; category: (n: number) => string };
+export type Names = { section: string; usual: string; category: (n: number) => string };
 
-/** Whether a cell is a seat: a number, or else the mark that is there most often, such as x. */
+function namedIn(text: string): Named | undefined {
+  const { row, number = '', before, after, plus } = NAMED.exec(text)?.groups ?? {};
+  return row ? { row: row.toUpperCase(), number, category: (before ?? after ?? '').trim(), attributes: plus ? 'wheelchair' : '' } : undefined;
+}
+
+/** Whether a cell is a seat: a number, a row with a number, or else the mark that is there most often, such as x. */
 function seatsAre(lines: Line[]): (text: string) => boolean {
   const counts = new Map<string, number>();
   for (const text of lines.slice(0, LOOKED_AT).flatMap(({ cells }) => cells)) {
-    const kind = NUMBER.test(text) ? 'number' : text.length === 1 ? text.toLowerCase() : '';
+    const kind = NUMBER.test(text) ? 'number' : NAMED.test(text) ? 'named' : text.length === 1 ? text.toLowerCase() : '';
     if (kind) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   }
   const [most] = [...counts].reduce((a, b) => (b[1] > a[1] ? b : a), ['number', 0]);
+  if (most === 'named') return (text) => NAMED.test(text);
   return most === 'number' ? (text) => NUMBER.test(text) : (text) => text.toLowerCase() === most;
 }
 export function isDrawn(lines: Line[]): boolean {
@@ -73,9 +83,13 @@ function pricesOf(rows: Row[], others: Row[], right: number, names: Names): Map<
 /** The table of a drawing: its first line names the columns. */
 export function tableOfDrawing(lines: Line[], names: Names): Line[] {
   const isSeat = seatsAre(lines);
-  const read = lines.map(({ line, cells, fills }): Row => {
+  let breaks = 0;
+  const read = lines.map(({ line: inFile, cells, fills }): Row => {
+    // In a text file, which has no colours, line breaks within cells count as lines.
+    const line = inFile - breaks;
+    if (!fills) breaks += cells.join('').split('\n').length - 1;
     const all = cells.map((text, column) => ({ column, text, fill: fills?.[column] ?? '' }));
-    return { line, seats: all.filter(({ text }) => isSeat(text)), texts: all.filter(({ text, fill }) => !isSeat(text) && (text || fill)) };
+    return { line, seats: all.filter(({ text }) => isSeat(text)).map((seat) => ({ ...seat, named: namedIn(seat.text) })), texts: all.filter(({ text, fill }) => !isSeat(text) && (text || fill)) };
   });
   // `Total 240` and `Best 45` are no rows.
   const isRow = ({ seats, texts }: Row) => seats.length > 1 || (seats.length === 1 && texts.every(({ text }) => rowName(text).length <= ROW_NAME_MAX));
@@ -105,6 +119,8 @@ export function tableOfDrawing(lines: Line[], names: Names): Line[] {
     if (!all.has(row)) return [];
     const words = row.texts.filter(({ text }) => text);
     const before = words.filter(({ column }) => column < (row.seats[0]?.column ?? 0));
+    const own = row.seats[0]?.named?.row;
+    if (own) return [{ ...row, name: own, section: before.find(({ text }) => rowName(text).length > ROW_NAME_MAX)?.text ?? section }];
     const name = before.at(-1) ?? words.find(({ column }) => column > (row.seats.at(-1)?.column ?? 0) && column <= right + 1);
     return [{ ...row, name: name ? rowName(name.text) : (numbered.get(row) ?? ''), section: before.length > 1 ? (before[0] as Cell).text : section }];
   });
@@ -113,11 +129,16 @@ export function tableOfDrawing(lines: Line[], names: Names): Line[] {
   const [first, last] = [named[0], named.at(-1)];
   // Plans have the stage above: one with the stage below is turned around.
   const turned = stage === undefined ? isBefore(last?.name ?? '', first?.name ?? '') : stage > (last?.line ?? 0);
+  const said = rows.flatMap(({ seats }) => seats.flatMap((seat) => seat.named ?? []));
+  const hasPrices = prices.size > 0 || said.some(({ category }) => category);
+  const hasAttributes = said.some(({ attributes }) => attributes);
   const table = named.flatMap((row, r) => row.seats.map((seat, s) => {
     const x = SEAT_GAP * (turned ? right - seat.column + 1 : seat.column - left + 1);
     const y = ROW_GAP * (turned ? (last?.line ?? 0) - row.line + 1 : row.line - (first?.line ?? 0) + 1);
-    const name = row.name || String(turned ? named.length - r : r + 1);
-    return [blocks ? `${row.section} ${blocks(seat.column)}` : row.section, name, isSeat('1') ? seat.text : String(s + 1), String(x), String(y), ...(prices.size ? [prices.get(seat.fill) ?? ''] : [])];
+    const name = seat.named?.row ?? (row.name || String(turned ? named.length - r : r + 1));
+    const number = seat.named?.number ?? (isSeat('1') ? seat.text : String(s + 1));
+    const category = seat.named?.category || (prices.get(seat.fill) ?? names.usual);
+    return [blocks ? `${row.section} ${blocks(seat.column)}` : row.section, name, number, String(x), String(y), ...(hasPrices ? [category] : []), ...(hasAttributes ? [seat.named?.attributes ?? ''] : [])];
   }));
-  return [['section', 'row', 'seat', 'x', 'y', ...(prices.size ? ['category'] : [])], ...table].map((cells, i) => ({ line: i + 1, cells }));
+  return [['section', 'row', 'seat', 'x', 'y', ...(hasPrices ? ['category'] : []), ...(hasAttributes ? ['attributes'] : [])], ...table].map((cells, i) => ({ line: i + 1, cells }));
 }

@@ -58,7 +58,7 @@ export class Importing {
     const name = this.sheets[this.sheet]?.name.trim() ?? '';
     return USUAL_SHEET.test(name) ? word('venues.stalls') : name;
   });
-  readonly lines = $derived(this.drawn ? tableOfDrawing(this.written, { section: this.usual, category: (n) => word('venues.category.next', { n }) }) : this.written);
+  readonly lines = $derived(this.drawn ? tableOfDrawing(this.written, { section: this.usual, usual: word('venues.usual'), category: (n) => word('venues.category.next', { n }) }) : this.written);
   readonly rows = $derived(this.lines.filter(({ line }) => line > this.header));
   readonly names = $derived(this.lines.find(({ line }) => line === this.header)?.cells ?? []);
   readonly has = $derived(new Set<string>([...this.columns, ...(this.all.section.trim() ? ['section'] : []), ...(this.all.category.trim() ? ['category'] : [])]));

@@ -6,6 +6,7 @@ import { type Answer, answerOf } from './consent-answers';
 import { cleaned, isEmail } from '$admin/shared/spreadsheets/cells';
 import { type Detail, detailOf, DETAILS, MEANT, NAME_PARTS, personOf, placeOf } from './headings';
 import { type Channel, channelsNamedIn, marketingOf, namesRegister } from './marketing';
+import { recordsIn } from './records';
 
 export type Meaning = Detail | `${'consent' | 'wording'}_${Channel}` | `refusal_${Channel | 'all'}` | 'status';
 export type Column = {
@@ -123,9 +124,8 @@ function withOnePerson(columns: Column[]): Column[] {
 export function columnsIn(lines: Line[], header: number): Column[] {
   const headings = lines.find(({ line }) => line === header)?.cells ?? [];
   const values: Set<string>[] = [];
-  for (const { line, cells } of lines) {
-    if (line > header)
-      cells.forEach((cell, at) => cell && cell !== headings[at] && (values[at] ??= new Set()).add(cell));
+  for (const { cells } of recordsIn(lines, header)) {
+    cells.forEach((cell, at) => cell && cell !== headings[at] && (values[at] ??= new Set()).add(cell));
   }
   // Mailchimp adds the region from which somebody opened an e-mail, which is no part of their address.
   const isMailchimp = headings.includes('LEID') || headings.includes('MEMBER_RATING');

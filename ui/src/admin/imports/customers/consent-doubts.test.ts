@@ -105,7 +105,7 @@ test.each(['Unsubscribed:', '--- Abgemeldet ---', 'People who asked us not to co
   (divider) => {
     const [a, b, c] = ['A,a@example.org,yes', 'B,b@example.org,yes', 'C,c@example.org,yes'];
     const rows = read('Name,E-mail,Newsletter', a, `${divider},,`, b, 'Subscribed:,,', c);
-    expect(rows.map(wishes)).toEqual(['+email', '', '+email']);
+    expect(rows.map((row) => row.refused ?? wishes(row))).toEqual(['+email', 'heading', '', 'heading', '+email']);
     expect(withheldIn(rows)).toMatchObject([{ kind: 'divider', lines: [4] }]);
   },
 );

@@ -37,6 +37,8 @@ export function byPerson<R extends Pick<Row, 'details'>>(rows: R[]): R[][] {
   for (const row of rows) {
     const { emails, numbers, contacts } = keysOf(row.details);
     const keys = [...numbers, ...emails, ...contacts];
+    // The seats of a subscriber with only a name make a party too.
+    if (!keys.length) keys.push(letters(row.details.name));
     const group = keys.map((key) => byKey.get(key)).find(Boolean) ?? [];
     if (!group.length) groups.push(group);
     group.push(row);

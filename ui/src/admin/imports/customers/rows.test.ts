@@ -11,6 +11,8 @@ test.each([
 ])('joins the columns of %s, below a title', (headings, line, name, postal_address) => {
   expect(read('Our audience', '', headings, line, headings, 'Total')).toMatchObject([
     { line: 4, details: { name, postal_address } },
+    { refused: 'heading' },
+    { refused: 'heading' },
   ]);
 });
 
@@ -56,7 +58,7 @@ test('a refusal counts for every line with that customer number', () => {
 });
 
 test('consent is never guessed', () => {
-  const rows = read('Name,Newsletter', 'A,Ja', 'B,HAYIR', 'C,', 'D,maybe');
+  const rows = read('Name,Newsletter,Phone', 'A,Ja', 'B,HAYIR', 'C,,0123', 'D,maybe');
   expect(rows.map(({ refused, consents }) => refused ?? consents[0]?.granted)).toEqual([
     true,
     false,

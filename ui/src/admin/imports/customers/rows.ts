@@ -10,12 +10,13 @@ import type { Column } from './columns';
 import { type Wishes, wishesReader } from './consents';
 import { type Cells, detailsOf, phonesOf } from './details';
 import { type Doubt, doubtsReader } from './consent-doubts';
+import { recordsIn } from './records';
 import { isRounded, withSharedRefusals } from './refusals';
 import { dividerIn } from './remarks';
 import { withoutDoubtful } from './withheld-consents';
 
 /** The page finds these itself. */
-const OWN_REASONS = ['email', 'name', 'phone', 'consent', 'hidden', 'left_out'] as const;
+const OWN_REASONS = ['email', 'name', 'phone', 'consent', 'hidden', 'left_out', 'heading'] as const;
 type Reason = (typeof OWN_REASONS)[number] | 'taken' | 'number' | 'household' | 'contact' | 'other';
 /** `refused` says why the line is left out, and `withheld` why a yes on it does not count. */
 export type Row = Wishes & { line: number; details: Details; refused?: string; withheld?: Doubt };
@@ -26,25 +27,32 @@ function faultOf({ name, emails }: Details, cells: Cells): Reason | undefined {
   return phonesOf(cells).some(isRounded) ? 'phone' : undefined;
 }
 
-/** Skips the lines above the headings, repeated headings, dividers, totals, and lines with nothing in the chosen columns. */
+function headingRow(line: number, cells: string[]): Row {
+  const details = { ...detailsOf(() => [], { main: '', others: [] }), name: cells.filter(Boolean).join(' | ') };
+  return { line, details, consents: [], overruled: [], refused: 'heading' };
+}
+
+/** Skips the lines above the headings, totals, and lines with nothing in the chosen columns. */
 export function rowsOf(lines: Line[], header: number, columns: Column[]): Row[] {
   const used = columns.filter(({ meaning }) => meaning);
   const places = addressColumns(used);
   const wishesOf = wishesReader(used);
   const doubtsOf = doubtsReader(columns);
   const doubts = new Map<number, Doubt[]>();
+  const records = new Set(recordsIn(lines, header).map(({ line }) => line));
   let above: Doubt[] = [];
   const rows = lines.flatMap(({ line, cells: raw, hidden, struck }): Row[] => {
     const divider = line === header ? undefined : dividerIn(raw);
     if (divider) above = divider.refuses ? [{ kind: 'divider', text: divider.text, channels: CHANNELS }] : [];
-    if (divider || line <= header) return [];
+    if (line <= header) return [];
+    if (divider || !records.has(line)) return [headingRow(line, raw)];
     const texts: string[] = [];
     const byMeaning = new Map<string, string[]>();
     for (const { at, meaning } of used) {
       const text = (texts[at] = raw[at] ? cleaned(raw[at]) : '');
       if (text) byMeaning.set(meaning, [...(byMeaning.get(meaning) ?? []), text]);
     }
-    if (!byMeaning.size || used.every(({ at, heading }) => texts[at] === heading)) return [];
+    if (!byMeaning.size) return [];
     // A list of those who have unsubscribed may have their addresses under that very heading.
     if (!byMeaning.has('emails')) byMeaning.set('emails', byMeaning.get('refusal_email')?.filter(isEmail) ?? []);
     const cells: Cells = (meaning) => byMeaning.get(meaning) ?? [];

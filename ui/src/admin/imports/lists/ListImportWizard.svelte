@@ -7,13 +7,14 @@
   import { firstIn } from '$admin/imports/tickets/when';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { nameOf } from './ImportColumnFields.svelte';
-  import { columnsIn } from './columns';
+  import { columnsIn, lacksNames } from './columns';
   import { PEOPLE } from './read-tables';
   import ImportFileSteps from './ImportFileSteps.svelte';
   import type { Kind, Link, Row } from './list-kind';
   import ImportLineNotes from './ImportLineNotes.svelte';
   import { ListFile } from './list-file.svelte';
   import { notesOf } from './line-notes';
+  import NameColumnQuestion from './NameColumnQuestion.svelte';
   import { rowsIn } from './read-rows';
   import type { Run } from './batch-import.svelte';
   import ImportSampleTable from './ImportSampleTable.svelte';
@@ -49,6 +50,7 @@
 
   // Staff may correct these guesses, until they choose another file.
   let answers: Record<string, string> = $derived(lines && {});
+  let names: 'chosen' | 'none' | undefined = $derived(lines && undefined);
   let target = $derived(targets?.length === 1 ? targets[0]?.id : undefined);
   const dateColumn = $derived(columns.find(({ meaning }) => kind.fields[meaning]?.days));
   const dates = $derived(dateColumn ? [...valuesOf(dateColumn, lines, header).keys()] : []);
@@ -63,6 +65,7 @@
   const rows = $derived(rowsIn(kind, { lines, header, columns, mappings, first, target }));
   const isOpen = $derived(
     columns.some((column) => column.asks) ||
+      (lacksNames(columns) && names !== 'none') ||
       asks?.(rows, has) ||
       openValues(mappings).length > 0 ||
       (asksTarget && !target) ||
@@ -81,6 +84,10 @@
     forget();
     answers = { ...answers, ...Object.fromEntries(values.map(({ key }) => [key, answer])) };
   }
+  function chooseName(at: number, meaning: string): void {
+    names = 'chosen';
+    list.chooseMeaning(at, meaning);
+  }
   const send = () =>
     work.do(async () => {
       await run?.send();
@@ -95,6 +102,14 @@
 <svelte:window onbeforeunload={(event) => work.busy && run?.mode.preview === false && event.preventDefault()} />
 <div class="stack">
   <ImportFileSteps {list} {work} template={kind.template} {asksFirst} onchange={forget} onsubmit={() => start(true)}>
+    <!-- It stays after the first answer, because first and last names may have a column each. -->
+    {#if names || lacksNames(columns)}
+      <NameColumnQuestion
+        {columns}
+        bind:hasNone={() => names === 'none', (hasNone) => (names = hasNone ? 'none' : undefined)}
+        onchoose={chooseName}
+      />
+    {/if}
     {#each mappings as { column, choices, values } (column.at)}
       <ImportValueFields
         name={nameOf(column)}

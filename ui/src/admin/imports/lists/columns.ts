@@ -36,6 +36,13 @@ const isFree = ({ meaning, asks }: Column) => !meaning && !asks;
 const isSingle = ({ fields }: Menu, meaning: string): boolean =>
   SINGLE_DETAILS.includes(meaning) || (meaning in fields && !fields[meaning]?.repeats);
 
+export const isName = ({ meaning }: Column): boolean => NAME_PARTS.includes(meaning);
+/** In a short list, a column of names may have been taken for a status. */
+export const mayBeName = ({ meaning, sample }: Column): boolean =>
+  ['', FILTER].includes(meaning) && /\p{L}/u.test(sample) && !isEmail(sample);
+/** Whether nobody would get a name, although some column may have them. */
+export const lacksNames = (columns: Column[]): boolean => !columns.some(isName) && columns.some(mayBeName);
+
 /** Reads "Member name" and "user_email", and the "No." after a street that has none. */
 function addDetails(columns: Column[], { hasConsents }: Fields): void {
   const has = (...wanted: string[]) => columns.some(({ meaning }) => wanted.includes(meaning));
@@ -87,7 +94,7 @@ export function columnsIn(kind: Fields, lines: Line[], header: number): Column[]
     if (isMissing()) give(meaning, free(vague), isOurs);
     if (isMissing() && vague === NUMBER && !isExport) give(meaning, free(HAS_NUMBER), false);
   }
-  const laterNames = columns.filter(({ meaning }) => NAME_PARTS.includes(meaning)).slice(1);
+  const laterNames = columns.filter(isName).slice(1);
   const partners = laterNames.filter((column) => /\b[2-9]\b/.test(wordsIn(column)));
   give(PARTNER, partners, false);
   for (const column of isExport ? [] : columns) {

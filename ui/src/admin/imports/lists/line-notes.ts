@@ -14,6 +14,8 @@ export type Note = { line: number; text: string; about: string[] };
 export function repeatedPeople<R extends Row>(rows: R[]): { row: R; first: R }[] {
   const firsts = new Map<string, R>();
   return rows.flatMap((row) => {
+    // Members with only a name are told apart by their membership numbers.
+    if (!personKey(row)) return [];
     const key = [row.target, personKey(row), fold(row.details.name), row.details.number].join('\n');
     const first = firsts.get(key);
     if (!first) firsts.set(key, row);
@@ -26,7 +28,10 @@ export function notesOf<R extends Row, T extends Run<R>>(kind: Kind<R, T>, run: 
   const note = (row: R, text: string): Note => ({
     line: row.line,
     text,
-    about: [row.details.name, ...(kind.describe?.(row) ?? []), contactLine(row.details)],
+    about:
+      row.refused === 'heading'
+        ? [row.details.name]
+        : [row.details.name, ...(kind.describe?.(row) ?? []), contactLine(row.details)],
   });
   const usualWhy = (row: R) => t(`cus.refused.${reasonOf(row.refused)}`);
   const leftOut = new Set(run.refused.map(({ line }) => line));

@@ -39,7 +39,7 @@ export function rowsIn<R extends Row>(kind: Pick<Kind<R>, 'fields' | 'rowsOf'>, 
       answers[mappings.findIndex(({ column }) => column.meaning === field)] ??
       own.flatMap((column) => (column.meaning === field && textOf(column)) || []).join(', ');
     const person = known ?? { line, details, consents: [], overruled: [], refused: 'name' };
-    const refused = answers.includes(LEAVE_OUT) ? 'left_out' : person.refused;
+    const refused = answers.includes(LEAVE_OUT) && person.refused !== 'heading' ? 'left_out' : person.refused;
     return kind.rowsOf({ person: { ...person, refused, target: cell('target') || reading.target }, cell, first });
   });
 }

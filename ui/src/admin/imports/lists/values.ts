@@ -2,6 +2,7 @@
 import { answerOf, isActive } from '$admin/imports/customers/consent-answers';
 import { cleaned } from '$admin/shared/spreadsheets/cells';
 import { wordsOf } from '$admin/imports/customers/marketing';
+import { recordsIn } from '$admin/imports/customers/records';
 import { meaningOf } from '$admin/shared/spreadsheets/statuses';
 import { type Line, squeezed } from '$admin/shared/spreadsheets/table';
 import type { Column } from './columns';
@@ -20,6 +21,8 @@ export type Mapping = { column: Column; choices: Choice[]; values: Map<string, V
 const FEW = 8;
 const VALUES_MAX = { filter: 30, field: 200 };
 const STATUS = /status|\bstate\b|durum|zustand|cancel|resign|\bleft\b|decease|death|kundig|austritt|verstorben|iptal/;
+/** Google Contacts says beside each e-mail address or phone number whether it is for home or work. */
+const LABEL = /^(e ?mail|phone|address|website|organization) \d+ (label|type)$/;
 const BIRTHDAY = /birth|\bdob\b|geburt|dogum/;
 const GONE = /^(lapsed|former|resigned|suspended|terminated|dead|died|ehemalig|ausgeschieden|beendet|ruhend|eski)$/;
 const LEAVING = /†|gestorben|passed away|\b(verst|gest|gek|gekünd|ausg|ausgetr|dec|canc)\./i;
@@ -39,9 +42,9 @@ const stays = (text: string) =>
 /** The number of lines with each value, including the empty one. */
 export function valuesOf({ at, heading }: Column, lines: Line[], header: number): Map<string, number> {
   const counts = new Map<string, number>();
-  for (const { line, cells } of lines) {
-    const text = line > header ? cleaned(cells[at] ?? '') : undefined;
-    if (text !== undefined && (!text || text !== heading)) counts.set(text, (counts.get(text) ?? 0) + 1);
+  for (const { cells } of recordsIn(lines, header)) {
+    const text = cleaned(cells[at] ?? '');
+    if (!text || text !== heading) counts.set(text, (counts.get(text) ?? 0) + 1);
   }
   return counts;
 }
@@ -50,6 +53,7 @@ export function valuesOf({ at, heading }: Column, lines: Line[], header: number)
 export function mayBeStatus(words: string, values: Map<string, number>): boolean {
   const filled = [...values.keys()].filter(Boolean);
   if (STATUS.test(words) || filled.some(hintsAtLeaving)) return true;
+  if (LABEL.test(words)) return false;
   if (filled.every(isDate)) return values.has('') && !BIRTHDAY.test(words);
   const lines = [...values.values()].reduce((sum, n) => sum + n, 0);
   return values.size > 1 && values.size <= FEW && (lines > values.size || values.has(''));

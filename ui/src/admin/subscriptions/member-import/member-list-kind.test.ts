@@ -188,3 +188,8 @@ test('abbreviations for leaving are not hidden among many notes', () => {
   const notes = Array.from({ length: 40 }, (_, n) => `Likes row ${n}`);
   expect(withColumn('Bemerkung', [...notes, ...leaving]).questions()).toEqual(expect.arrayContaining(leaving));
 });
+
+test('a name and a membership number are enough, and namesakes are not taken for one person', () => {
+  const rows = opened(kind('2027-12-31'), 'Name,Membership number', 'Jo Ash,1', 'Jo Ash,2').rows();
+  expect([told(rows), repeatedPeople(rows)]).toEqual([['Jo Ash 1 2027-12-31', 'Jo Ash 2 2027-12-31'], []]);
+});

@@ -25,7 +25,15 @@ const DOUBTFUL = '1999-12-31';
 /** The number is how a spreadsheet stores 31 December 9999. */
 const NO_END =
   /^(never|none|no (end|expiry|expiration)( date)?|(for )?life( ?(time|long))?( member(ship)?)?|permanent|perpetual|unlimited|indefinite(ly)?|nie(mals)?|unbefristet|unbegrenzt|lebenslang(lich)?|(auf )?lebenszeit|dauerhaft|suresiz|sinirsiz|omur boyu|daimi|a vie|2958465)$/;
-const REASONS = ['no_day', 'valid_until', 'century', 'rounded', 'member-number-taken', 'other-member-number'] as const;
+const REASONS = [
+  'no_day',
+  'valid_until',
+  'century',
+  'rounded',
+  'customer-without-contact',
+  'member-number-taken',
+  'other-member-number',
+] as const;
 
 const hasCentury = (text: string) => /\d{4}/.test(text);
 

@@ -110,6 +110,7 @@ test('each bad line is named, and no other is lost', () => {
     '5 name',
     '6 seat_is_date',
     '7 since',
+    '8 heading',
     '9 Stalls B 9',
   ]);
 });
@@ -141,6 +142,15 @@ test.each(['Seat from,Seat to', 'First seat,Last seat', 'Platz von,Platz bis'])(
     ...[3, 4, 5, 6].map((seat) => `Di: Stalls A ${seat}`),
     'Ed: Stalls B 10',
   ]);
+});
+
+test('numbers under “Start” and “End” are asked about as a first and a last seat', () => {
+  const list = open('Name,# of Seats,Section,Row,Start,End', 'Di,2,Stalls,B,4,5', 'Ed,1,Stalls,A,2,2');
+  expect(list.questions()).toEqual(['Start', 'End']);
+  list.choose('Start', 'seat');
+  list.choose('End', 'last_seat');
+  expect(told(list.rows())).toEqual(['Di: Stalls B 4', 'Di: Stalls B 5', 'Ed: Stalls A 2']);
+  expect(open('Name,Place,Start,End', 'Di,Stalls A 1,2026-09-01,2027-06-30').questions()).toEqual([]);
 });
 
 test('numbered columns are single seats', () => {

@@ -9,6 +9,7 @@ import type { Choice, Field, Kind, Row as ListRow } from '$admin/imports/lists/l
 import { daysIn, LANGUAGE, languageOf, targetField } from '$admin/imports/lists/read-rows';
 import type { Answers } from '$admin/imports/lists/batch-import.svelte';
 import { TEMPLATES } from '$admin/imports/lists/template';
+import { FILTER } from '$admin/imports/lists/values';
 import { whole } from '$admin/shared/spreadsheets/columns';
 import { flagOf } from '$admin/shared/spreadsheets/statuses';
 import type { First } from '$admin/imports/tickets/when';
@@ -42,6 +43,8 @@ const REASONS = [
 /** This heading is used both for the seats' numbers and for how many there are. */
 const SEATS = /^(seats|pla(e?)tze|sitze|koltuklar)$/;
 const SEAT = '(seat|platz|sitz|koltuk)( ?(numbers?|nos?|nr|nummern?|numarasi))?';
+/** Above small numbers, these may be the first and the last seat. */
+const ENDS = { seat: /^(start|from|first|von|ab|ilk)$/, last_seat: /^(end|to|last|bis|ende|son)$/ };
 
 const named = (field: 'place' | 'section' | 'row' | 'seat' | 'ticket_type', ...headings: RegExp[]): Field => ({
   label: () => t(`moving.column.${field}`),
@@ -90,7 +93,10 @@ function fieldsOf(targets: Target[], today: string): Record<string, Field> {
     },
     seat_count: {
       label: () => t('renew.import.seat_count'),
-      headings: [/^((number|no) of seats|seat count|quantity|qty|anzahl( (der )?platze)?|koltuk sayisi|adet)$/, SEATS],
+      headings: [
+        /^((number |no )?of seats|seat count|quantity|qty|anzahl( (der )?platze)?|koltuk sayisi|adet)$/,
+        SEATS,
+      ],
     },
     ticket_type: {
       ...named(
@@ -125,8 +131,13 @@ function fieldsOf(targets: Target[], today: string): Record<string, Field> {
 /** Single digits under "Seats" are a count if another column has the seats, and otherwise may be either. */
 function refined(columns: Column[], valuesOf: (column: Column) => string[]): Column[] {
   const hasPlace = columns.some(({ meaning }) => meaning === 'place');
+  const missingEnds = Object.entries(ENDS).filter(([end]) => !columns.some(({ meaning }) => meaning === end));
   return columns.map((column) => {
-    const isSeats = column.meaning === 'seat' && SEATS.test(wordsOf(column.heading).join(' '));
+    const words = wordsOf(column.heading).join(' ');
+    const [end] = missingEnds.find(([, heading]) => heading.test(words)) ?? [];
+    const isFree = ['', FILTER].includes(column.meaning);
+    if (end && isFree && /^\d{1,3}$/.test(whole(column.sample))) return { ...column, meaning: '', asks: end };
+    const isSeats = column.meaning === 'seat' && SEATS.test(words);
     if (!isSeats || !valuesOf(column).every((text) => /^\d?$/.test(whole(text)))) return column;
     return hasPlace ? { ...column, meaning: 'seat_count' } : { ...column, meaning: '', asks: 'seat' };
   });
