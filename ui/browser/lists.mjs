@@ -55,6 +55,17 @@ export const lists = (demo) => ({
     await shows(page.locator('[data-count]'), 0, 1, 1, 1);
     await page.getByText('Line 2: Is a member already, and gets a later last day').waitFor();
     await look(page, 'list-changes');
+
+    await choose(page, ['Called,Kin,Membership number,Expires', 'Life members', 'Nora,Field,21,Never']);
+    const names = page.getByRole('group', { name: 'Which columns have the names?' });
+    await names.waitFor();
+    assert.ok(await button(page, 'Check 2 lines').isDisabled());
+    await look(page, 'list-names');
+    for (const name of ['Called: Nora', 'Kin: Field']) await names.getByLabel(name).check();
+    await page.locator('[data-sample]').getByText('Nora Field', { exact: true }).waitFor();
+    await button(page, 'Check 2 lines').click();
+    await page.getByText('Line 2: This looks like a heading').waitFor();
+    await shows(page.locator('[data-count]'), 1, 0, 0, 1);
   },
 
   'lists: Move in leads through the lists, whose templates import, and shows what is done': async () => {

@@ -5,7 +5,7 @@ import { api, signIn } from './demo.mjs';
 import { barriers, DESK, tooWide, visitor } from './visitor.mjs';
 
 const sample = (name) => ({ name, mimeType: 'application/octet-stream', buffer: readFileSync(new URL(`samples/${name}`, import.meta.url)) });
-const csv = (text) => ({ name: 'stalls.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
+const csv = (text, encoding) => ({ name: 'stalls.csv', mimeType: 'text/csv', buffer: Buffer.from(text, encoding) });
 
 export const venues = (demo) => ({
   'venues: a venue is added, and gets its plans from numbers and from spreadsheets': async () => {
@@ -41,7 +41,8 @@ export const venues = (demo) => ({
     const { venue } = await api(demo, 'GET', `/api/v1/plans/${await page.locator('[data-stored]').getAttribute('data-stored')}`);
     await page.goto(`${demo.url}/admin/plan-import/${venue}`);
     const choose = (file) => page.locator('input[type=file]').setInputFiles(file);
-    await choose(csv('Saalplan;;\nReihe;Platz;Wo\nA;1-4;Parkett\nA;4;Parkett\n'));
+    await choose(csv('Großer Saal;;\nReihe;Platz;Wo\nA;1-4;Parkett\nA;4;Parkett\n', 'latin1'));
+    await page.getByRole('radio', { name: 'Großer Saal (Western European)' }).check();
     await page.getByText('Still missing').first().waitFor();
     await page.getByLabel('Column Wo').selectOption('section');
     await page.getByLabel('Price band of all seats').fill('Best');
