@@ -13,6 +13,7 @@ test.each([
   ['N\0a\0m\0e\0', /UTF-16/],
   ['Name,Notes\nJo,"two\nlines"\n"Al" Ash,\nBo,', /^Line 4 .*quotation mark/],
   ['Name,Notes\nJo,"never closed\nBo,', /^Line 2 .*quotation mark/],
+  ['Name, Address\nJo, "3 Mill Road, Ely"', /^Line 2 .*quotation mark/],
 ])('%j is refused with its cause', async (bytes, cause) => {
   await expect(tablesOf(fileOf(bytes))).rejects.toThrow(cause);
 });

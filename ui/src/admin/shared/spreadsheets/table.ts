@@ -46,7 +46,9 @@ export function linesOf(text: string, delimiter: string): Line[] {
     newline: '\n',
     step({ data, errors }) {
       const cells = data.map((cell) => plain(cell.trim()));
-      if (cells.some(Boolean)) lines.push(errors.length ? { line, cells, hasStrayQuote: true } : { line, cells });
+      // After a space, a quotation mark does not keep a cell's commas together.
+      const isBroken = errors.length > 0 || data.some((cell) => /^ +"[^"]*$/.test(cell));
+      if (cells.some(Boolean)) lines.push(isBroken ? { line, cells, hasStrayQuote: true } : { line, cells });
       line += data.join('').split('\n').length;
     },
   });
