@@ -159,7 +159,7 @@ async function ignoreDonations(page) {
   await nav(page, 'Needs a decision');
   const file = statement(...donations);
   // These bytes are “Dvořák” in windows-1250.
-  file.buffer = Buffer.from(file.buffer.toString().replace('Patron 51', 'Dvo\xf8\xe1k'), 'latin1');
+  file.buffer = Buffer.from(file.buffer.toString().replace('Patron 10', 'Dvo\xf8\xe1k'), 'latin1');
   await page.getByLabel('Choose files').setInputFiles(file);
   const reading = page.getByRole('radio', { name: /Dvořák.*Central European/ });
   await reading.waitFor();
@@ -173,7 +173,7 @@ async function ignoreDonations(page) {
   await page.getByText('Read as “Central European”').waitFor();
   await button(page, 'Change character set').click();
   await page.getByRole('radio', { name: /Dvoøák/ }).first().check();
-  await page.locator('[data-preview] td', { hasText: 'Dvoøák' }).waitFor();
+  await page.locator('[data-preview] th', { hasText: 'Dvoøák' }).waitFor();
   await button(page.locator('[data-preview]'), 'Cancel').click();
   await page.getByLabel('Payer, reference or amount').fill('appeal');
   await button(page, 'Select 52 without an order').click();

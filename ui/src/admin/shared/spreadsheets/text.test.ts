@@ -45,8 +45,8 @@ test.each([
 
 test('the samples have the one name that tells two character sets apart, however late it comes', () => {
   const samples = samplesOf('Name\nM\xfcller\nB\xe4r\nJ\xf6rg\nGro\xdf\nRen\xe9\nZo\xeb\nAy\xfee');
-  expect(samples['windows-1252']).toBe('Müller, Bär, Jörg, Groß, Ayþe');
-  expect(samples['windows-1254']).toBe('Müller, Bär, Jörg, Groß, Ayşe');
+  expect(samples['windows-1252']).toBe('Müller, Bär, Jörg, Groß, Zoë, Ayþe');
+  expect(samples['windows-1254']).toBe('Müller, Bär, Jörg, Groß, Zoë, Ayşe');
 });
 
 test('a character set that lacks one of the bytes is not offered', () => {
