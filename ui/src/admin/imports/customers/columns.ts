@@ -6,6 +6,7 @@ import { type Answer, answerOf } from './consent-answers';
 import { cleaned, isEmail } from '$admin/shared/spreadsheets/cells';
 import { type Detail, detailOf, DETAILS, MEANT, NAME_PARTS, personOf, placeOf } from './headings';
 import { type Channel, channelsNamedIn, marketingOf, namesRegister } from './marketing';
+import { recordsIn } from './records';
 
 export type Meaning = Detail | `${'consent' | 'wording'}_${Channel}` | `refusal_${Channel | 'all'}` | 'status';
 export type Column = {
@@ -51,16 +52,6 @@ function knownIn({ cells }: Line): number {
   if (cells.some(hasEmail)) return 0;
   const read = cells.map(readHeading);
   return new Set(read.flatMap(({ detail, marketing }) => detail ?? (marketing ? 'marketing' : []))).size;
-}
-
-/** The most headings that one of the first lines has with a clear meaning. */
-export function countHeadings(lines: Line[]): number {
-  const isClear = (heading: string) => {
-    const { detail, marketing } = readHeading(heading);
-    return detail ?? (marketing && marketing.kind !== 'unsure');
-  };
-  const titles = lines.slice(0, TITLES_MAX).filter(({ cells }) => !cells.some(hasEmail));
-  return Math.max(0, ...titles.map(({ cells }) => cells.filter(isClear).length));
 }
 
 /** The number of the line with the headings, or 0. A line with an e-mail address is a customer. */
@@ -133,9 +124,8 @@ function withOnePerson(columns: Column[]): Column[] {
 export function columnsIn(lines: Line[], header: number): Column[] {
   const headings = lines.find(({ line }) => line === header)?.cells ?? [];
   const values: Set<string>[] = [];
-  for (const { line, cells } of lines) {
-    if (line > header)
-      cells.forEach((cell, at) => cell && cell !== headings[at] && (values[at] ??= new Set()).add(cell));
+  for (const { cells } of recordsIn(lines, header)) {
+    cells.forEach((cell, at) => cell && cell !== headings[at] && (values[at] ??= new Set()).add(cell));
   }
   // Mailchimp adds the region from which somebody opened an e-mail, which is no part of their address.
   const isMailchimp = headings.includes('LEID') || headings.includes('MEMBER_RATING');
