@@ -1,16 +1,16 @@
 <!-- The shows in the file. Each goes to a date here, gets a new one, or is left out. -->
 <script lang="ts">
-  import { dayShort, time } from '$lib/i18n/format';
   import { language } from '$lib/i18n/words.svelte';
   import type { Moving } from './ticket-import.svelte';
   import { CREATE, NONE } from './shows';
+  import { showtimeLabel } from './showtime-label';
   import { word } from './words';
 
   let { it }: { it: Moving } = $props();
   /** Beyond this many options on the page, only the list in use has all dates. */
   const OPTIONS_MAX = 5_000;
   let used: string | undefined = $state();
-  const dates = $derived(it.dates.map(({ id, title, starts_at, zone, venue_name }) => ({ id, text: `${title}, ${dayShort(starts_at, zone ?? 'UTC')}, ${time(starts_at, zone ?? 'UTC')}, ${venue_name}` })));
+  const dates = $derived(it.dates.map((date) => ({ id: date.id, text: showtimeLabel(date) })));
   const offered = (show: string) => (show === used || dates.length * it.shows.length <= OPTIONS_MAX ? dates : dates.filter(({ id }) => id === it.matched[show]));
 </script>
 

@@ -31,8 +31,11 @@ export function showsIn(all: Entry[], first: First | undefined = firstIn(new Set
   });
 }
 
-/** A date here. It starts at `at` in the venue's time zone, and at `utc`. */
-export type Here = { id: string; title: string; venue: string; at: string; utc: string; cancelled: boolean };
+/** `at` is in the venue's time zone. */
+export type Start = { at: string; utc: string };
+/** A date here, with the starts that it had before it was moved. */
+export type Here = Start & { id: string; title: string; venue: string; cancelled: boolean; earlier?: Start[] };
+const isAt = (show: Show, { at, utc }: Start): boolean => show.when.some((when) => at.startsWith(when) || utc === when);
 /** The ones that pass the test, or all if none does. */
 const preferred = (all: Here[], test: (one: Here) => boolean): Here[] => (all.some(test) ? all.filter(test) : all);
 
@@ -44,9 +47,11 @@ export function suggested(shows: Show[], all: Here[], venues: string[], today: s
     const [title, venue] = [keyOf(show.event), keyOf(show.venue)];
     // The old system may have had other names, so a different name only rules a date out if both names are in use on one side.
     const isOther = (one: Here) => (venue && one.venue !== venue && (ours.has(venue) || theirs.has(one.venue))) || (title && one.title !== title && titles.has(one.title));
-    const timed = dates.filter((one) => (!show.when.length || show.when.some((when) => one.at.startsWith(when) || one.utc === when)) && !isOther(one));
+    const timed = dates.filter((one) => (!show.when.length || isAt(show, one) || one.earlier?.some((start) => isAt(show, start))) && !isOther(one));
     const named = timed.filter((one) => one.title.includes(title) || title.includes(one.title));
     const [found, second] = preferred(preferred(named, (one) => one.title === title), (one) => !one.cancelled);
+    // A file that also has the new start may mean a further performance at the old one.
+    if (found && show.when.length && !isAt(show, found) && shows.some((other) => keyOf(other.event) === title && isAt(other, found))) return '';
     if (found) return second ? '' : found.cancelled ? NONE : found.id;
     if (!show.when.length) return CREATE;
     if (show.when.every((when) => when.slice(0, 10) < today)) return NONE;

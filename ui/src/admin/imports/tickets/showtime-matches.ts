@@ -1,11 +1,17 @@
 // Which performance here a show in the file is, before staff have chosen.
 import { store, stored } from '$lib/api/storage';
 import { IMPORTED_SHOWTIMES_MAX } from '$admin/kit/limits';
+import { wallOf } from '$admin/kit/time/wall';
 import type { Setup } from './setup.svelte';
-import { type Here, NONE, type Show, suggested } from './shows';
+import { type Here, NONE, type Show, type Start, suggested } from './shows';
 
 type Matches = Record<string, string>;
 const DATES = 'usher.moving-dates';
+
+const startOf = (instant: string, zone: string): Start => ({
+  at: wallOf(instant, zone),
+  utc: `${new Date(instant).toISOString().slice(0, 16)}Z`,
+});
 
 /** For each show what was chosen for an earlier file, otherwise the best guess. */
 export function suggestionsFor(shows: Show[], { dates, catalogue }: Setup): Matches {
@@ -13,8 +19,8 @@ export function suggestionsFor(shows: Show[], { dates, catalogue }: Setup): Matc
     id: of.id,
     title: of.title,
     venue: of.venue_name,
-    at: of.local_starts_at.slice(0, 16),
-    utc: `${new Date(of.starts_at).toISOString().slice(0, 16)}Z`,
+    ...startOf(of.starts_at, of.zone ?? 'UTC'),
+    earlier: of.earlier_starts?.map((start) => startOf(start, of.zone ?? 'UTC')),
     cancelled: of.state === 'cancelled',
   }));
   const venues = catalogue.venues.map(({ name }) => name);
