@@ -2,6 +2,7 @@
 <script lang="ts">
   import UnusedColumnsNotice from '$admin/imports/lists/UnusedColumnsNotice.svelte';
   import LineNumberList from './LineNumberList.svelte';
+  import NameColumnQuestion from './NameColumnQuestion.svelte';
   import type { Moving } from './ticket-import.svelte';
   import TicketImportQuestion from './TicketImportQuestion.svelte';
   import TicketStatusFields from './TicketStatusFields.svelte';
@@ -21,6 +22,7 @@
 </script>
 
 <h3>{t('moving.review')}</h3>
+<NameColumnQuestion {it} />
 <TicketStatusFields {it} />
 {#if review.isCut}<p class="bad">{t('moving.cut')}</p>{/if}
 {#if review.swallowed.length}<div>

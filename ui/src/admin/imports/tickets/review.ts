@@ -23,6 +23,8 @@ export type Answers = {
   struck?: boolean;
   priceFor?: PriceFor;
   quantityFor?: 'line' | 'order';
+  /** Whether the file has names, once staff have been asked for their column. */
+  hasNames?: boolean;
   /** The columns that staff have chosen to leave out, from 0. */
   ignored?: number[];
 };

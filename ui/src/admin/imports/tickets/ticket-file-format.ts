@@ -6,6 +6,7 @@ import { NotASheet, sheetsOf } from '$admin/shared/spreadsheets/sheets';
 import { headerOf, isNamed, type Line, type Remembered, squeezed, tableOf } from '$admin/shared/spreadsheets/table';
 import { type Column, COLUMNS, columnsIn, MEANT, rivalsIn } from '$admin/shared/spreadsheets/columns';
 import { REPEATABLE } from '$admin/shared/spreadsheets/headings';
+import { recordsIn } from '$admin/shared/spreadsheets/records';
 import { tableOfPretix } from './pretix';
 import { t } from 'texts:admin-moving';
 
@@ -45,7 +46,10 @@ export const ticketMenu = (): Menu => ({
 /** The columns that have a heading or data. Those with an equal claim to a meaning are asked about. */
 export function ticketColumns(lines: Line[], header: number, remembered = stored<Remembered<Column>>(CHOSEN, {})) {
   const names = namesIn(lines, header);
-  const rows = lines.filter(({ line }) => line > header);
+  const rows = recordsIn(
+    names,
+    lines.filter(({ line }) => line > header),
+  );
   const found = columnsIn(names, remembered, rows);
   const width = lines.reduce((most, { cells }) => Math.max(most, Math.min(cells.length, COLUMNS_MAX)), 0);
   const columns = Array.from({ length: width }, (_, at): ListColumn => {
@@ -59,6 +63,14 @@ export function ticketColumns(lines: Line[], header: number, remembered = stored
     give(meaning, filled, filled.length === 1);
   }
   return columns.filter(({ heading, sample }) => heading || sample);
+}
+
+/** The columns that may have the customers' names, if no column is read as names yet. */
+export function nameCandidates(columns: ListColumn[]): ListColumn[] {
+  const hasNames = columns.some(
+    ({ meaning, asks, sample }) => sample && ['name', 'first_name'].includes(asks ?? meaning),
+  );
+  return hasNames ? [] : columns.filter(({ meaning, sample }) => !meaning && /\p{L}/u.test(sample));
 }
 
 /** The next file with these headings is read in the same way. */

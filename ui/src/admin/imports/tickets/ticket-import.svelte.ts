@@ -7,7 +7,7 @@ import { ListFile } from '$admin/imports/lists/list-file.svelte';
 import { organization } from '$admin/shared/session/session.svelte';
 import { Trial } from '$admin/catalogue/venues/trial.svelte';
 import { entriesOf, isTicket, ticketOf } from '$admin/shared/spreadsheets/columns';
-import { meaningsOf, rememberColumns, ticketColumns, ticketMenu, TICKETS } from './ticket-file-format';
+import { meaningsOf, nameCandidates, rememberColumns, ticketColumns, ticketMenu, TICKETS } from './ticket-file-format';
 import { Journal } from './journal.svelte';
 import { rememberMatches, suggestionsFor } from './showtime-matches';
 import { type Answers, reviewOf } from './review';
@@ -76,9 +76,15 @@ export class Moving extends ListFile {
     this.tickets > IMPORTED_TICKETS_MAX ? [] : this.shows.filter(({ text }) => this.matched[text] === CREATE),
   );
   readonly asksFirst = $derived(!!this.first || this.shows.some(({ when }) => when.length > 1));
+  readonly asksNames = $derived(
+    this.tickets > 0 && this.answers.hasNames !== false && nameCandidates(this.columns).length > 0,
+  );
   /** The number of questions about the file that staff have yet to answer. */
   readonly questions = $derived(
-    this.review.open + this.columns.filter(({ asks }) => asks).length + Number(this.asksFirst && !this.first),
+    this.review.open +
+      this.columns.filter(({ asks }) => asks).length +
+      Number(this.asksFirst && !this.first) +
+      Number(this.asksNames),
   );
 
   constructor() {

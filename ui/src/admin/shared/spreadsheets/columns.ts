@@ -3,10 +3,11 @@ import type { Schemas } from '$lib/api/client';
 import { columnsOf, type Line, meant, type Remembered, squeezed } from './table';
 import { unescaped } from './unescape-cell';
 import { AMOUNT_HEADINGS, bareHeading, CANCELLED_HEADINGS, preferredColumns, QUANTITY_HEADINGS, REPEATABLE } from './headings';
-import { currencyCodeOf, isFree, quantityOf } from './quantities';
+import { currencyCodeOf, isFree, quantityOf, seatRange, seatsInRange } from './quantities';
+import { recordsIn } from './records';
 import { type Meaning, statusOfLine } from './statuses';
 
-export const COLUMNS = ['code', 'order', 'event', 'date', 'time', 'venue', 'plan', 'place', 'section', 'row', 'seat', 'category', 'ticket_type', 'quantity', 'price', 'currency', 'first_name', 'name', 'email', 'phone', 'language', 'blocked', 'cancelled', 'status'] as const;
+export const COLUMNS = ['code', 'order', 'event', 'date', 'time', 'venue', 'plan', 'place', 'section', 'row', 'seat', 'last_seat', 'category', 'ticket_type', 'quantity', 'price', 'currency', 'first_name', 'name', 'email', 'phone', 'language', 'blocked', 'cancelled', 'status'] as const;
 export type Column = (typeof COLUMNS)[number];
 
 /** What they are called in English, German and Turkish, as `squeezed` leaves it; the first ones are those of pretix. */
@@ -21,7 +22,8 @@ export const MEANT = meant<Column>({
   place: 'place seatid seatguid seatname seatlabel sitzplatz sitzplatzid platzbezeichnung platzid koltukid yer',
   section: 'section zone seatzone block stand area seatingarea bereich sektor sektion abschnitt platzbereich bölüm blok',
   row: 'row seatrow rownumber reihe sitzreihe reihennummer sira sirano',
-  seat: 'seat seatnumber seatno platz platznummer platznr sitz sitznummer koltuk koltukno koltuknumarasi',
+  seat: 'seat seatnumber seatno platz platznummer platznr sitz sitznummer koltuk koltukno koltuknumarasi firstseat seatfrom fromseat startseat platzvon vonplatz ersterplatz ilkkoltuk',
+  last_seat: 'lastseat seatto toseat endseat platzbis bisplatz letzterplatz sonkoltuk',
   category: 'category pricecategory pricegroup priceband kategorie preiskategorie preisgruppe kategori fiyatkategorisi',
   ticket_type: 'tickettype ticketname productname type product discount ticketart kartenart produkt preisart ermäßigung bilettürü ürün',
   quantity: QUANTITY_HEADINGS,
@@ -86,23 +88,23 @@ export const TOTAL = /^((grand|sub)?totals?|sum|(zwischen|gesamt)?summe|(ins)?ge
 export const tidy = (cell: string): string => cell.normalize().replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize('NFKC')).replace(/[\u200b\ufeff]/g, '').replace(/\s+/g, ' ').trim()
   .replace(/^="(.*)"$|^'(\d+)$|^[-–—`]+$/, '$1$2');
 
-/** The lines below the column names. Totals and repeated column names are skipped. */
+/** The lines below the column names. Totals, remarks and repeated column names are skipped. */
 export function entriesOf(columns: (Column | '')[], names: string[], rows: Line[]): Entry[] {
   const fields = COLUMNS.map((column) => [column, columns.indexOf(column)] as const);
   const statusColumns = columns.flatMap((column, at) => (column === 'status' || column === 'cancelled' || column === 'blocked' ? [{ column, at }] : []));
   const priceCurrency = currencyCodeOf(names[columns.indexOf('price')] ?? '');
-  return rows.flatMap(({ line, cells }) => {
+  return recordsIn(names, rows).flatMap(({ line, cells }) => {
     const entry = { line, covers: 1 } as Entry;
     for (const [column, at] of fields) entry[column] = at >= 0 && cells[at] ? tidy(unescaped(cells[at])) : '';
     const isTotal = TOTAL.test(squeezed(cells.find(Boolean) ?? '')) && !/\d/.test(entry.date) && !entry.email.includes('@');
-    // Such as "Exported on 1 May", in the column of order numbers or codes.
-    const isRemark = names.length > 2 && cells.filter(Boolean).length === 1 && /\p{L}{2}:? \S+ /u.test(entry.order || entry.code);
-    if (isTotal || isRemark || (names.length && names.every((name, i) => name.trim() === (cells[i] ?? '').replace('\ufeff', '')))) return [];
-    for (const column of ['order', 'code', 'row', 'seat'] as const) entry[column] = whole(entry[column]);
+    if (isTotal) return [];
+    for (const column of ['order', 'code', 'row', 'seat', 'last_seat'] as const) entry[column] = whole(entry[column]);
+    entry.seat = seatRange(entry.seat, entry.last_seat);
     // An empty price means the price here. A dash may mean free, so it is left for the check to report.
     entry.price = isFree(entry.price) ? '0' : priced(entry.price) || (cells[columns.indexOf('price')] ?? '');
     entry.currency = currencyCodeOf(entry.currency) || currencyCodeOf(entry.price) || priceCurrency;
     entry.count = !columns.includes('quantity') || (!entry.quantity && (entry.code || entry.seat)) ? 1 : quantityOf(entry.quantity);
+    if (entry.last_seat && !entry.quantity) entry.count = seatsInRange(entry.seat).length || 1;
     Object.assign(entry, statusOfLine(statusColumns.map(({ column, at }) => ({ column, heading: names[at] ?? '', text: tidy(cells[at] ?? '') })), entry.count));
     return isTicket(entry) || entry.event || entry.date ? [entry] : [];
   });

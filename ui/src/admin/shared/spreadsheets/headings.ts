@@ -9,7 +9,7 @@ export const REPEATABLE = ['status', 'cancelled'] as const;
 
 export const QUANTITY_HEADINGS = `quantity qty ticketquantity ticketqty quantitysold qtysold tickets ticketcount
   ticketssold ticketspurchased totaltickets numberoftickets nooftickets numtickets oftickets numberofseats noofseats
-  positions anzahl anz menge stückzahl karten kartenanzahl ticketanzahl anzahlkarten anzahltickets anzahlderkarten
+  ofseats positions anzahl anz menge stückzahl karten kartenanzahl ticketanzahl anzahlkarten anzahltickets anzahlderkarten
   anzahldertickets anzahlplätze positionen adet miktar biletadedi biletsayisi`.replace(/\s+/g, ' ');
 
 /**

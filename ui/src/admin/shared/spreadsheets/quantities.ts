@@ -72,12 +72,20 @@ export function withPricesFor(entries: Entry[], priceFor: PriceFor): Entry[] {
   });
 }
 
-/** The items of `12, 13, 14` or `A12-14`, if there are `count` of them. */
-function itemsOf(text: string, count: number, allowRange: boolean): string[] | undefined {
-  const [, prefix = '', from, to] = (allowRange && /^(\p{L}* ?)(\d+) ?[-–] ?(?:\1)?(\d+)$/u.exec(text)) || [];
-  if (from && Number(to) - Number(from) + 1 === count) {
-    return Array.from({ length: count }, (_, i) => `${prefix}${Number(from) + i}`);
-  }
+/** A first and a last seat as one text, such as `4-6`. */
+export const seatRange = (from: string, to: string): string =>
+  from && to && from !== to ? `${from}-${to}` : from || to;
+
+/** The seats of `12-14`, `A12-14` or `14-12`; none if the text is no range. */
+export function seatsInRange(text: string): string[] {
+  const [, prefix = '', from, to] = /^(\p{L}* ?)(\d{1,4}) ?[-–] ?(?:\1)?(\d{1,4})$/u.exec(text) ?? [];
+  if (!from) return [];
+  const [first, last] = [Math.min(Number(from), Number(to)), Math.max(Number(from), Number(to))];
+  return Array.from({ length: last - first + 1 }, (_, i) => `${prefix}${first + i}`);
+}
+
+/** The items of `12, 13, 14`, if there are `count` of them. */
+function itemsOf(text: string, count: number): string[] | undefined {
   const items = text.split(/ ?[,;|] ?/);
   return items.length === count ? items : undefined;
 }
@@ -86,10 +94,11 @@ function itemsOf(text: string, count: number, allowRange: boolean): string[] | u
 export function oneForEachSeat(entry: Entry): Entry[] {
   const { count } = entry;
   if (count < 2) return [entry];
-  const seats = itemsOf(entry.seat, count, true);
-  const codes = itemsOf(entry.code, count, false);
+  const range = seatsInRange(entry.seat);
+  const seats = range.length === count ? range : itemsOf(entry.seat, count);
+  const codes = itemsOf(entry.code, count);
   // "Stalls, Row A" is one place, however many tickets there are.
-  const listed = itemsOf(entry.place, count, false);
+  const listed = itemsOf(entry.place, count);
   const places = listed?.every((place) => /\d$/.test(place)) ? listed : undefined;
   if (!seats && !places && (!codes || entry.seat)) return [entry];
   return Array.from({ length: count }, (_, i) => ({

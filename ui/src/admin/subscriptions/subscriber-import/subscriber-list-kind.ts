@@ -10,6 +10,7 @@ import { daysIn, LANGUAGE, languageOf, targetField } from '$admin/imports/lists/
 import type { Answers } from '$admin/imports/lists/batch-import.svelte';
 import { TEMPLATES } from '$admin/imports/lists/template';
 import { whole } from '$admin/shared/spreadsheets/columns';
+import { seatRange } from '$admin/shared/spreadsheets/quantities';
 import { flagOf } from '$admin/shared/spreadsheets/statuses';
 import type { First } from '$admin/imports/tickets/when';
 import { startOf } from '$admin/shared/subscriptions/subscription';
@@ -80,7 +81,7 @@ function fieldsOf(targets: Target[], today: string): Record<string, Field> {
     row: named('row', /^(seat |sitz)?(rows?|reihen?|sira) ?(number|no|nr|nummer)?$/),
     seat: named('seat', new RegExp(`^((first|from|von|erster|ilk) )?${SEAT}( (from|start|von|ab|1))?$`), SEATS),
     last_seat: {
-      label: () => t('renew.import.last_seat'),
+      label: () => t('moving.column.last_seat'),
       headings: [new RegExp(`^(last|to|bis|letzter|son) ${SEAT}$|^${SEAT} (to|end|bis)$`)],
     },
     further_seat: {
@@ -163,8 +164,7 @@ export function subscribers(targets: Target[], today: string, settings: Settings
     template: TEMPLATES.subscribers,
     refined,
     rowsOf({ person: { line, details, refused, target = '' }, cell, first }) {
-      const [from, to] = [whole(cell('seat')), whole(cell('last_seat'))];
-      const range = from && to && from !== to ? `${from}-${to}` : from || to;
+      const range = seatRange(whole(cell('seat')), whole(cell('last_seat')));
       const seat = [range, cell('further_seat')].filter(Boolean).join(', ');
       const cells = { place: cell('place'), section: cell('section'), row: cell('row'), seat };
       const own = { line, details, target, text: textOf(cells) };
