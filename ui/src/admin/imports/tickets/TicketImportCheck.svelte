@@ -29,6 +29,7 @@
         about: [why === 'quantity' ? (it.review.sold.find((one) => one.line === line)?.quantity ?? '') : says],
       })),
   );
+  const total = (amounts: Told['paid']) => amounts.map((amount) => money(amount)).join(' + ');
   const sum = $derived({
     tickets: t('moving.sum.tickets', { n: shown.tickets }),
     orders: t('moving.sum.orders', { n: shown.orders }),
@@ -47,7 +48,11 @@
     <dl class="pairs">
       {#if shown.paid.length}
         <dt>{t(shown.list_priced ? 'moving.paid.list' : 'moving.paid')}</dt>
-        <dd><Exact text={shown.paid.map((amount) => money(amount)).join(' + ')} /></dd>
+        <dd><Exact text={total(shown.paid)} /></dd>
+      {/if}
+      {#if shown.owed.length}
+        <dt>{t('moving.owed')}</dt>
+        <dd data-owed><Exact text={t('moving.owed.sum', { amount: total(shown.owed), n: shown.owing_orders })} /></dd>
       {/if}
       {@render figure(t('moving.known'), shown.known)}
       {@render figure(t('moving.dates.left'), it.ticketsLeftOut)}

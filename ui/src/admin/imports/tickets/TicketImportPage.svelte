@@ -143,7 +143,7 @@
     <p class="row">
       {@render button(t('moving.abandon'), abandon)}
       {#if journal.made.length && told && (!told.tickets || told.wrong)}
-        {@render button(t('moving.created.keep'), () => it.finish(0))}
+        {@render button(t('moving.created.keep'), () => it.finish())}
       {/if}
     </p>
   </div>
@@ -158,13 +158,20 @@
   </p>{/if}
 <div class="stack">
   {#if it.done}
-    {const { tickets, made } = $derived(it.done)}
+    {const { told: result, made } = $derived(it.done)}
+    {const tickets = $derived(result?.tickets ?? 0)}
     {const dates = $derived(made.filter(({ kind }) => kind === 'date').map((date) => date.id))}
     <div class="card empty" data-done={tickets}>
       <h2>
         {tickets ? t('moving.done', { n: tickets }) : t(made.length ? 'moving.done.dates' : 'moving.nothing')}
       </h2>
       {#if tickets}<p>{t('moving.done.more')}</p>{/if}
+      {#if result?.owing_orders}
+        <p>
+          {t('moving.done.owing', { n: result.owing_orders })}
+          <a href="/admin/orders?view=unpaid">{t('moving.done.owing.show')}</a>
+        </p>
+      {/if}
       {#if made.length}<p>{t('moving.created', { things: counted(made) })} {t('moving.done.drafts')}</p>{/if}
       {#each made.filter(({ partial }) => partial) as { id, name } (id)}
         <p><a href="/admin/plan/{id}">{t('moving.done.plan', { name })}</a></p>

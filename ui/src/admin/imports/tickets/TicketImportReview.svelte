@@ -70,12 +70,33 @@
   />
 {/if}
 
-{#if review.owing.length}
-  <div class="note warn" data-owing>
-    <p>{t('moving.owing')}</p>
-    <LineNumberList lines={review.owing} />
-  </div>
+{#if review.shortfall}
+  {const { at, heading, lines } = $derived(review.shortfall)}
+  <TicketImportQuestion
+    name="shortfall"
+    question={t('moving.shortfall.ask', { paid: review.priceHeading ?? '', price: heading })}
+    {lines}
+    options={[
+      [false, t('moving.shortfall.owed')],
+      [true, t('moving.shortfall.discount')],
+    ]}
+    value={answers.isDiscount}
+    onanswer={(isDiscount) => (isDiscount ? it.answer({ isDiscount }) : it.oweRestOf(at))}
+  />
 {/if}
+{#if review.asksOwedFor}
+  <TicketImportQuestion
+    name="owed"
+    question={t('moving.price.ask', { name: review.owedHeading || t('moving.column.owes') })}
+    options={[
+      ['line', t('moving.owed.line')],
+      ['order', t('moving.owed.order')],
+    ]}
+    value={answers.owedFor}
+    onanswer={(owedFor) => it.answer({ owedFor })}
+  />
+{/if}
+
 {#if review.assumesOne}<p>{t('moving.quantity.none')}</p>{/if}
 {#if review.sharedCodes.length}<div>
     <p>{t('moving.why.one_code')}</p>

@@ -6,7 +6,7 @@
 
   let { it, told }: { it: Moving; told: Told } = $props();
 
-  const hasColumn = $derived(it.meanings.includes('price'));
+  const hasColumn = $derived(it.meanings.some((one) => ['price', 'paid_so_far'].includes(one)));
   const lines = $derived(
     told.list_priced ? told.list_priced_lines : it.review.sold.filter(({ price }) => !price).map(({ line }) => line),
   );

@@ -40,8 +40,8 @@ test('totals and repeated column names are not tickets', () => {
   expect(rows.map(({ code, price }) => [code, price])).toEqual([['007', '5'], ['008', '6']]);
 });
 
-test('unpaid and cancelled orders are not sold', () => {
-  expect(['paid', 'bezahlt', 'Valid', '', 'unpaid', 'Nicht bezahlt', 'Storniert', 'pending', 'iptal edildi'].filter((status) => meaningOf(status) !== 'unsold')).toEqual(['paid', 'bezahlt', 'Valid', '']);
+test('unpaid and cancelled orders are not paid', () => {
+  expect(['paid', 'bezahlt', 'Valid', '', 'unpaid', 'Nicht bezahlt', 'Storniert', 'pending', 'iptal edildi'].filter((status) => !['unpaid', 'unsold'].includes(meaningOf(status)))).toEqual(['paid', 'bezahlt', 'Valid', '']);
 });
 
 test.each([
@@ -79,12 +79,7 @@ test("the tickets in Usher's own export are read without choosing a column", () 
     'Ticket code,Booking reference,Event,Date,Venue,Seating plan,Seat ID,Section,Row,Seat,Price category,Ticket type,Price paid,Currency,Name,E-mail,Phone,Language,Status,Printed number,Transferred to,Transferred to (address),Order still owes',
     "USHER1:V5 0*,NPH8-7WJ9,Hamlet,2027-02-03T18:00:00+01:00,Hall,Studio,'119-2-1,Stalls,2,1,Front,Child,73.50,EUR,Ada Low,ada@example.org,'+44 7700 900004,de,valid,NPH8-7WJ9-8DN,,,20.00",
   ].join('\n'));
-  expect(ticketOf(rows[0]!, undefined)).toEqual({ line: 2, code: 'USHER1:V5 0*', order: 'NPH8-7WJ9', place: '119-2-1', section: 'Stalls', row: '2', seat: '1', ticket_type: 'Child', price: '73.50', currency: 'EUR', name: 'Ada Low', email: 'ada@example.org', phone: '+44 7700 900004', language: 'de' });
+  expect(ticketOf(review.sold[0]!, undefined)).toEqual({ line: 2, owes: '20', owes_is_for_order: true, code: 'USHER1:V5 0*', order: 'NPH8-7WJ9', place: '119-2-1', section: 'Stalls', row: '2', seat: '1', ticket_type: 'Child', price: '73.50', currency: 'EUR', name: 'Ada Low', email: 'ada@example.org', phone: '+44 7700 900004', language: 'de' });
   expect([rows[0]!.category, rows[0]!.meaning, whenOf(rows[0]!.date, '')]).toEqual(['Front', 'sold', ['2027-02-03T17:00Z']]);
-  expect([rows[0]!.plan, review.open, review.owing]).toEqual(['Studio', 0, [2]]);
-});
-
-test('what an order still owes is never the price, and is only pointed out for tickets that are imported', () => {
-  const { columns, review } = read('Code,Status,Order still owes\n1,valid,\n2,valid,0.00\n3,valid,12.50\n4,cancelled,12.50');
-  expect([columns, review.suspects, review.owing]).toEqual([['code', 'status', ''], [], [4]]);
+  expect([rows[0]!.plan, review.open]).toEqual(['Studio', 0]);
 });

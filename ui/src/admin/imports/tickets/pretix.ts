@@ -8,7 +8,7 @@ type Position = {
   item?: number; variation?: number | null; subevent?: number | null; seat?: string | null; price?: unknown; attendee_name?: string | null; attendee_email?: string | null; secret?: string;
   addon_to?: number | null; blocked?: string[] | null;
 };
-type Order = { code?: string; status?: string; testmode?: boolean; email?: string | null; user?: string | null; phone?: string | null; locale?: string | null; positions?: Position[] };
+type Order = { code?: string; status?: string; testmode?: boolean; require_approval?: boolean; email?: string | null; user?: string | null; phone?: string | null; locale?: string | null; positions?: Position[] };
 type Event = { name?: unknown; items?: Named[]; subevents?: Named[]; orders: Order[] };
 
 const COLUMNS = ['code', 'order', 'event', 'date', 'venue', 'place', 'ticket_type', 'price', 'name', 'email', 'phone', 'language', 'status'] as const satisfies Column[];
@@ -17,13 +17,15 @@ const STATUS: Record<string, string> = { p: 'paid', n: 'pending', e: 'expired', 
 /** pretix writes a missing phone number or location as `None`. */
 const text = (value: unknown): string => (value === null || value === undefined || value === 'None' ? '' : String(value));
 
-/** What is paid but lets nobody in gets a status of its own, so that the user sees it and can still import it. */
+/** What is ordered but lets nobody in gets a status of its own, so that the user sees it and can still import it. */
 function statusOf(order: Order, position: Position, item: Named | undefined): string {
   if (order.testmode) return 'test order';
-  if (order.status !== 'p') return STATUS[order.status ?? ''] ?? text(order.status);
+  const status = STATUS[order.status ?? ''] ?? text(order.status);
+  if (status === 'pending' && order.require_approval) return 'approval pending';
+  if (status !== 'paid' && status !== 'pending') return status;
   if (position.blocked?.length) return 'blocked';
-  if (position.seat) return 'paid';
-  return item?.admission === false ? 'merchandise' : position.addon_to ? 'add-on' : 'paid';
+  if (position.seat) return status;
+  return item?.admission === false ? 'merchandise' : position.addon_to ? 'add-on' : status;
 }
 
 function rowsOf({ name, items = [], subevents = [], orders }: Event): Cells[] {

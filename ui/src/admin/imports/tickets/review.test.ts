@@ -40,23 +40,26 @@ describe('quantities', () => {
 describe('statuses', () => {
   test.each([
     ['sold', ['Attending', 'Checked In', 'PAYMENT_RECEIVED', 'Completed - Paid', 'Gültig', 'ÖDENDİ']],
-    ['unsold', ['Not Attending', 'AWAITING_PAYMENT', 'pending (confirmed)', 'Returned', 'Reserviert', 'İptal']],
+    ['unsold', ['Not Attending', 'pending (approval pending)', 'Returned', 'Reserviert', 'İptal']],
+    ['unpaid', ['AWAITING_PAYMENT', 'pending (confirmed)', 'Invoiced', 'Offen', 'Ödenmedi']],
     ['unknown', ['Partially refunded', 'Refund requested', 'Not confirmed', 'Transferred', 'Paid, disputed', '3']],
   ])('that are %s', (meaning, statuses) => expect(statuses.filter((of) => meaningOf(of) !== meaning)).toEqual([]));
 
   test('that are unknown or empty do not count until staff say so', () => {
     const file = 'Order,Attendee Status\n1,Attending\n2,Not Attending\n3,Moved\n4,\n5,constructor';
     expect(totals(file)).toEqual([1, 0, 3]);
-    expect(totals(file, { statuses: { Moved: true, '': false, constructor: false } })).toEqual([2, 0, 0]);
+    expect(totals(file, { statuses: { Moved: 'sold', '': 'unsold', constructor: 'unsold' as const } })).toEqual([
+      2, 0, 0,
+    ]);
   });
 
   test.each([
-    ['Status,Payment Status', 'COMPLETED,PAYMENT_RECEIVED', 'COMPLETED,AWAITING_PAYMENT', 0],
+    ['Status,Payment Status', 'COMPLETED,PAYMENT_RECEIVED', 'COMPLETED,PAYMENT_FAILED', 0],
     ['Status,Refund Status', 'COMPLETED,', 'COMPLETED,REFUNDED', 0],
-    ['Zahlungsstatus', 'bezahlt', 'offen', 0],
+    ['Zahlungsstatus', 'bezahlt', 'erstattet', 0],
     ['Order cancelled', '0', '1', 0],
     ['Cancelled at', '', '2026-11-02 10:00', 0],
-    ['Paid', 'Yes', 'No', 0],
+    ['Valid', 'Yes', 'No', 0],
     ['Total Refunded', '0.00', '5.00', 1],
     ['Is Partially Refunded', 'FALSE', 'TRUE', 1],
   ])('are read from "%s"', (headings, sold, other, open) => {
@@ -83,7 +86,7 @@ describe('prices', () => {
     ['Quantity,Unit price', '1,3,15\n2,2,20', [5, 85, 0]],
     ['Quantity,Price', '1,3,20\n2,2,20', [5, 100, 0]],
     ['Quantity,Price', '1,3,60\n2,2,40', [5, 260, 1]],
-    ['Price,Total Paid', '1,20,12.5\n2,20,0', [2, 12.5, 0]],
+    ['Price,Total Paid', '1,20,12.5\n2,20,0', [2, 12.5, 1]],
     ['Price,Total Paid', '1,20,\n2,20,', [2, 40, 0]],
     ['Code,Order total', '1,A,30\n1,B,30\n2,C,40\n2,D,', [4, 70, 0]],
     ['Code,Total Paid', '1,A,30\n1,B,10', [2, 40, 0]],

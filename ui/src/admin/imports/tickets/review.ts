@@ -2,7 +2,7 @@
 import type { Sheet } from '$admin/shared/spreadsheets/sheets';
 import type { Line } from '$admin/shared/spreadsheets/table';
 import { type Column, type Entry, isTicket, MEANT } from '$admin/shared/spreadsheets/columns';
-import { amountKindOf, isOwedHeading, suspectedColumn } from '$admin/shared/spreadsheets/headings';
+import { amountKindOf, isReceivedHeading, suspectedColumn } from '$admin/shared/spreadsheets/headings';
 import {
   mayRepeatQuantity,
   oneForEachSeat,
@@ -10,19 +10,24 @@ import {
   readingsOfPrice,
   withPricesFor,
 } from '$admin/shared/spreadsheets/quantities';
+import { isPaidLess, type OwedFor, owedForIn, withDebts, withWholePrices } from './debts';
 import { grouped } from './shows';
 import type { Meaning } from '$admin/shared/spreadsheets/statuses';
 
 export const MARKS = ['hidden', 'struck'] as const;
 
+export type Decided = Exclude<Meaning, 'unknown'>;
+
 export type Answers = {
-  /** Whether lines with a status are sold tickets. */
-  statuses?: Record<string, boolean>;
+  statuses?: Record<string, Decided>;
   /** Whether hidden lines, and those that are struck through, are imported. */
   hidden?: boolean;
   struck?: boolean;
   priceFor?: PriceFor;
   quantityFor?: 'line' | 'order';
+  owedFor?: OwedFor;
+  /** Whoever paid less than the price had a discount, and owes nothing. */
+  isDiscount?: boolean;
   /** Whether the file has names, once staff have been asked for their column. */
   hasNames?: boolean;
   /** The columns that staff have chosen to leave out, from 0. */
@@ -35,8 +40,8 @@ type Table = Pick<Sheet, 'lines' | 'hiddenColumns' | 'isCut'> & {
   entries: Entry[];
 };
 
-/** `counts` is undefined until staff have said what an unknown status means. */
-export type StatusGroup = { status: string; meaning: Meaning; lines: number[]; counts: boolean | undefined };
+/** `answer` is undefined until staff have said what an unknown status means. */
+export type StatusGroup = { status: string; meaning: Meaning; lines: number[]; answer: Decided | undefined };
 export type IgnoredColumn = { at: number; heading: string; suspected: Column | undefined };
 
 /** A spreadsheet's name for a column: A for 0, AA for 26. */
@@ -78,12 +83,16 @@ function swallowing(names: string[], rows: Line[]): number[] {
   return names.length < 2 ? [] : rows.filter(({ cells }) => cells.some(hasRows)).map(({ line }) => line);
 }
 
-/** The lines of imported tickets whose orders are not paid in full. */
-function owingLines(ignored: IgnoredColumn[], rows: Line[], sold: Entry[]): number[] {
-  const owed = ignored.filter(({ heading }) => isOwedHeading(heading));
-  const imported = new Set(sold.filter(isTicket).map(({ line }) => line));
-  const owes = ({ cells }: Line) => owed.some(({ at }) => /^[^-−(]*[1-9]/.test(cells[at] ?? ''));
-  return rows.filter((row) => imported.has(row.line) && owes(row)).map(({ line }) => line);
+/** A column with prices above what was paid, and the lines where they are. The rest is a discount or a debt. */
+function shortfallOf(ignored: IgnoredColumn[], rows: Line[], tickets: Entry[]) {
+  const cells = new Map(rows.map(({ line, cells }) => [line, cells]));
+  for (const { at, heading } of ignored) {
+    const kind = !isReceivedHeading(heading) && amountKindOf(heading);
+    if (!kind) continue;
+    const isPerTicket = kind === 'ticket' || kind === 'price';
+    const short = tickets.filter((of) => isPaidLess(of, cells.get(of.line)?.[at] ?? '', isPerTicket));
+    if (short.length) return { at, heading, lines: short.map(({ line }) => line) };
+  }
 }
 
 /** Makes a status unknown where the other lines cast doubt on it. */
@@ -93,7 +102,7 @@ function withDoubts(tickets: Entry[], hasStatusColumn: boolean): Entry[] {
   return tickets.map((entry) => {
     if (expectsStatus && !entry.status) return { ...entry, meaning: 'unknown' };
     // A list of transactions has one line for the sale of a ticket, and another for its refund.
-    const other = entry.meaning === 'sold' && unsold.get(entry.code);
+    const other = ['sold', 'unpaid'].includes(entry.meaning) && unsold.get(entry.code);
     return other ? { ...entry, status: [entry.status, other].filter(Boolean).join(' + '), meaning: 'unknown' } : entry;
   });
 }
@@ -103,8 +112,8 @@ function statusGroups(entries: Entry[], answers: Answers): StatusGroup[] {
   const answered = new Map(Object.entries(answers.statuses ?? {}));
   return [...grouped(withStatus, ({ status }) => status)].map(([status, same]) => {
     const [{ meaning }] = same;
-    const counts = answered.get(status) ?? (meaning === 'unknown' ? undefined : meaning === 'sold');
-    return { status, meaning, lines: same.map(({ line }) => line), counts };
+    const answer = answered.get(status) ?? (meaning === 'unknown' ? undefined : meaning);
+    return { status, meaning, lines: same.map(({ line }) => line), answer };
   });
 }
 
@@ -132,28 +141,49 @@ export function reviewOf({ lines, header, columns, entries, hiddenColumns = [], 
   const priceHeading = columns.includes('price') ? (names[columns.indexOf('price')] ?? '') : undefined;
   // An order's total is also for those of its tickets that are left out, so it is shared first.
   const { tickets, ...amounts } = withAmounts(entries.filter(isTicket), priceHeading, answers);
+  const owedHeading = names[columns.indexOf(columns.includes('owes') ? 'owes' : 'paid_so_far')] ?? '';
+  const evident = owedForIn(tickets, owedHeading);
+  const owedFor = evident ?? answers.owedFor ?? 'line';
   const dates = entries.filter((entry) => !isTicket(entry));
   const wanted = [
-    ...withDoubts(tickets, columns.includes('status')),
+    ...withDoubts(withWholePrices(tickets, owedFor, columns), columns.includes('status')),
     // The status of a date without tickets, such as "On sale", only matters if it rules the date out.
     ...dates.map((date): Entry => (date.meaning === 'unsold' ? date : { ...date, status: '', meaning: 'sold' })),
   ].filter(({ line }) => !unwanted.has(line));
   const statuses = statusGroups(wanted, answers);
-  const leftOut = new Set(statuses.flatMap(({ counts, lines }) => (counts ? [] : lines)));
-  const sold = wanted.filter(({ line }) => !leftOut.has(line)).flatMap(oneForEachSeat);
+  const linesWith = (...meanings: (Decided | undefined)[]) =>
+    new Set(statuses.flatMap(({ answer, lines }) => (meanings.includes(answer) ? lines : [])));
+  const [leftOut, unpaid] = [linesWith('unsold', undefined), linesWith('unpaid')];
+  const isReceived = isReceivedHeading(priceHeading ?? '');
+  function decided(entry: Entry): Entry {
+    if (!unpaid.has(entry.line)) return { ...entry, meaning: 'sold' };
+    // That nothing has been paid yet does not make a ticket free.
+    return { ...entry, meaning: 'unpaid', price: isReceived && !/[1-9]/.test(entry.price) ? '' : entry.price };
+  }
+  const kept = wanted.filter(({ line }) => !leftOut.has(line)).map(decided);
+  const sold = withDebts(kept.flatMap(oneForEachSeat), owedFor, columns);
   sold.sort((a, b) => a.line - b.line);
 
   const ignored = ignoredColumns(names, rows, columns);
   const suspects = ignored.filter(({ at, suspected }) => suspected && !answers.ignored?.includes(at));
+  const shortfall = isReceived
+    ? shortfallOf(
+        ignored,
+        rows,
+        tickets.filter(({ line }) => !leftOut.has(line)),
+      )
+    : undefined;
   const swallowed = swallowing(names, lines);
   const sharedCodes = sold.filter(({ sharesCode }) => sharesCode).map(({ line }) => line);
   const hidden = hiddenColumns.filter((at) => columns[at]).map((at) => names[at] || letterOf(at));
   const open =
     suspects.length +
-    statuses.filter(({ counts }) => counts === undefined).length +
+    statuses.filter(({ answer }) => !answer).length +
     marks.filter(({ mark }) => answers[mark] === undefined).length +
     Number(amounts.asksQuantity && !answers.quantityFor) +
-    Number(!amounts.priceFor);
+    Number(!amounts.priceFor) +
+    Number(!evident && !answers.owedFor) +
+    Number(!!shortfall && !answers.isDiscount);
   const omissions = ignored.length + skipped.length + leftOut.size + unwanted.size + swallowed.length;
   return {
     ...amounts,
@@ -165,7 +195,9 @@ export function reviewOf({ lines, header, columns, entries, hiddenColumns = [], 
     skipped,
     swallowed,
     sharedCodes,
-    owing: owingLines(ignored, rows, sold),
+    shortfall,
+    owedHeading,
+    asksOwedFor: !evident,
     isCut,
     priceHeading,
     /** The headings of hidden columns that are read. */

@@ -24,6 +24,7 @@ export function storedTicket(entry: Entry, shows: Show[]) {
       ticket_type,
       count > 1 ? t('moving.sum.tickets', { n: count }) : '',
       amount && t('moving.sample.price', { n: covers, amount }),
+      entry.meaning === 'unpaid' || entry.owes ? t('moving.owed') : '',
       order,
       code,
     ],

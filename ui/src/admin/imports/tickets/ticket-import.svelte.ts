@@ -10,7 +10,7 @@ import { entriesOf, isTicket, ticketOf } from '$admin/shared/spreadsheets/column
 import { meaningsOf, nameCandidates, rememberColumns, ticketColumns, ticketMenu, TICKETS } from './ticket-file-format';
 import { Journal } from './journal.svelte';
 import { rememberMatches, suggestionsFor } from './showtime-matches';
-import { type Answers, reviewOf } from './review';
+import { type Answers, type Decided, reviewOf } from './review';
 import { Setup } from './setup.svelte';
 import { CREATE, NONE, type Show, showsIn } from './shows';
 import type { Made } from './steps';
@@ -30,7 +30,7 @@ export class Moving extends ListFile {
   /** The sheets of this file that have been imported. */
   imported: number[] = $state.raw([]);
   leaveOut = $state(false);
-  done: { tickets: number; made: Made[] } | undefined = $state.raw();
+  done: { told: Told | undefined; made: Made[] } | undefined = $state.raw();
   setup: Setup = $state.raw(new Setup(() => this.wanted));
   readonly house = organization() ?? '';
   readonly journal = new Journal(`usher.moving-made.${this.house}`);
@@ -124,12 +124,13 @@ export class Moving extends ListFile {
     const before = this.columns;
     // Answers about prices and quantities were about the columns that had them before.
     const isAboutAmounts = [this.meanings[at] ?? '', meaning].some((one) =>
-      ['price', 'quantity', 'order'].includes(one),
+      ['price', 'paid_so_far', 'owes', 'quantity', 'order'].includes(one),
     );
     super.chooseMeaning(at, meaning);
     rememberColumns(this.columns.filter((column, nth) => column.meaning !== before[nth]?.meaning));
     if (isAboutAmounts) this.unpriced = undefined;
-    this.answer(isAboutAmounts ? { priceFor: undefined, quantityFor: undefined } : {});
+    const unanswered = { priceFor: undefined, quantityFor: undefined, owedFor: undefined, isDiscount: undefined };
+    this.answer(isAboutAmounts ? unanswered : {});
   }
   override chooseFirst(first: First | undefined): void {
     super.chooseFirst(first);
@@ -140,11 +141,15 @@ export class Moving extends ListFile {
     this.answers = { ...this.answers, ...change };
     this.ask();
   }
-  /** Lines with these statuses are sold tickets, or are not. */
-  count(statuses: string[], counts: boolean): void {
+  decide(statuses: string[], meaning: Decided): void {
     this.answer({
-      statuses: { ...this.answers.statuses, ...Object.fromEntries(statuses.map((status) => [status, counts])) },
+      statuses: { ...this.answers.statuses, ...Object.fromEntries(statuses.map((status) => [status, meaning])) },
     });
+  }
+  /** This column has the price, and the one that was taken for it has only what was paid so far. */
+  oweRestOf(at: number): void {
+    this.chooseMeaning(this.meanings.indexOf('price'), 'paid_so_far');
+    this.chooseMeaning(at, 'price');
   }
   /** A show in the file is this date here. */
   match(show: string, showtime: string): void {
@@ -194,15 +199,15 @@ export class Moving extends ListFile {
       ...Object.fromEntries(this.journal.made.flatMap(({ id, shows = [] }) => shows.map((show) => [show, id]))),
     };
     if (this.tickets) this.ask();
-    else this.finish(0);
+    else this.finish();
   }
   async save(): Promise<void> {
     const sent = this.send(false);
-    this.finish((await (this.created ? this.orAbandon(sent) : sent)).tickets);
+    this.finish(await (this.created ? this.orAbandon(sent) : sent));
   }
   /** From here on, what was created stays. */
-  finish(tickets: number): void {
-    this.done = { tickets, made: this.journal.made };
+  finish(told?: Told): void {
+    this.done = { told, made: this.journal.made };
     rememberMatches(this.created ?? {});
     this.journal.keep();
     [this.created, this.journal.stayed] = [undefined, undefined];

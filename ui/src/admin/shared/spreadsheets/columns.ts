@@ -2,12 +2,12 @@
 import type { Schemas } from '$lib/api/client';
 import { columnsOf, type Line, meant, type Remembered, squeezed } from './table';
 import { unescaped } from './unescape-cell';
-import { AMOUNT_HEADINGS, bareHeading, CANCELLED_HEADINGS, preferredColumns, QUANTITY_HEADINGS, REPEATABLE } from './headings';
+import { AMOUNT_HEADINGS, bareHeading, CANCELLED_HEADINGS, OWED_HEADINGS, preferredColumns, QUANTITY_HEADINGS, REPEATABLE } from './headings';
 import { currencyCodeOf, isFree, quantityOf, seatRange, seatsInRange } from './quantities';
 import { recordsIn } from './records';
 import { type Meaning, statusOfLine } from './statuses';
 
-export const COLUMNS = ['code', 'order', 'event', 'date', 'time', 'venue', 'plan', 'place', 'section', 'row', 'seat', 'last_seat', 'category', 'ticket_type', 'quantity', 'price', 'currency', 'first_name', 'name', 'email', 'phone', 'language', 'blocked', 'cancelled', 'status'] as const;
+export const COLUMNS = ['code', 'order', 'event', 'date', 'time', 'venue', 'plan', 'place', 'section', 'row', 'seat', 'last_seat', 'category', 'ticket_type', 'quantity', 'price', 'paid_so_far', 'owes', 'currency', 'first_name', 'name', 'email', 'phone', 'language', 'blocked', 'cancelled', 'status'] as const;
 export type Column = (typeof COLUMNS)[number];
 
 /** What they are called in English, German and Turkish, as `squeezed` leaves it; the first ones are those of pretix. */
@@ -28,6 +28,8 @@ export const MEANT = meant<Column>({
   ticket_type: 'tickettype ticketname productname type product discount ticketart kartenart produkt preisart ermäßigung bilettürü ürün',
   quantity: QUANTITY_HEADINGS,
   price: AMOUNT_HEADINGS.map(([, names]) => names).join(' '),
+  paid_so_far: 'paidsofar paidtodate bisherbezahlt bereitsbezahlt',
+  owes: OWED_HEADINGS,
   currency: 'currency currencycode währung parabirimi',
   first_name: 'firstname givenname forename buyerfirstname customerfirstname attendeefirstname vorname ad isim',
   name: 'name lastname surname familyname buyerlastname customerlastname attendeelastname fullname buyer buyername customer customername attendeename invoiceaddressname nachname käufer kunde kundenname besteller teilnehmername soyad adsoyad müşteri alici',
@@ -78,7 +80,7 @@ const priced = (text: string): string => (/^\d+\.\d{7,}$|^\d(\.\d+)?e[+-]?\d+$/i
 
 
 /** A line of the file, by column. It stands for `count` tickets, 0 if that cannot be read, and its price was paid for `covers` tickets. */
-export type Entry = Record<Column, string> & { line: number; count: number; covers: number; meaning: Meaning; sharesCode?: boolean };
+export type Entry = Record<Column, string> & { line: number; count: number; covers: number; meaning: Meaning; sharesCode?: boolean; owesForOrder?: boolean };
 /** Other lines only name a date, and perhaps a price. */
 export const isTicket = (of: Entry): boolean => !!(of.code || of.order || of.place || of.seat || of.name || of.first_name || of.email || (of.quantity && (of.ticket_type || of.category || of.section || of.event || of.date)));
 export const ticketsIn = (entries: Entry[]): number => entries.reduce((sum, of) => sum + (isTicket(of) ? of.count || 1 : 0), 0);
@@ -102,6 +104,7 @@ export function entriesOf(columns: (Column | '')[], names: string[], rows: Line[
     entry.seat = seatRange(entry.seat, entry.last_seat);
     // An empty price means the price here. A dash may mean free, so it is left for the check to report.
     entry.price = isFree(entry.price) ? '0' : priced(entry.price) || (cells[columns.indexOf('price')] ?? '');
+    for (const column of ['paid_so_far', 'owes'] as const) entry[column] = priced(entry[column]);
     entry.currency = currencyCodeOf(entry.currency) || currencyCodeOf(entry.price) || priceCurrency;
     entry.count = !columns.includes('quantity') || (!entry.quantity && (entry.code || entry.seat)) ? 1 : quantityOf(entry.quantity);
     if (entry.last_seat && !entry.quantity) entry.count = seatsInRange(entry.seat).length || 1;
@@ -115,10 +118,11 @@ export const UNRESERVED = 'unreserved';
 
 /** A line as the server takes it; `showtime` is its date here. */
 export function ticketOf(entry: Entry, showtime: string | undefined): Schemas['OldTicket'] {
-  const { line, order, email, phone, language, place, row, seat, price, currency, code, count, covers } = entry;
+  const { line, order, email, phone, language, place, row, seat, price, currency, code, count, covers, owes } = entry;
   const section = entry.section || (place || row || seat ? '' : UNRESERVED);
   const said = { showtime, order, name: `${entry.first_name} ${entry.name}`.trim(), email, phone, language, place, section, row, seat, ticket_type: entry.ticket_type || entry.category, price, currency, code };
   const amounts = { ...(count !== 1 && { quantity: count }), ...(covers > 1 && { price_covers: covers }) };
+  const debt = owes ? { owes, ...(entry.owesForOrder && { owes_is_for_order: true }) } : entry.meaning === 'unpaid' && { unpaid: true };
   // The server has defaults for empty fields, although the generated type requires them.
-  return { line, ...amounts, ...Object.fromEntries(Object.entries(said).filter(([, text]) => text)) } as Schemas['OldTicket'];
+  return { line, ...amounts, ...debt, ...Object.fromEntries(Object.entries(said).filter(([, text]) => text)) } as Schemas['OldTicket'];
 }

@@ -18,11 +18,20 @@ export const QUANTITY_HEADINGS = `quantity qty ticketquantity ticketqty quantity
  */
 export type AmountKind = 'ticket' | 'price' | 'line' | 'order';
 
+/** What has arrived so far, which lacks whatever is still owed. */
+const RECEIVED = `totalpaid amountpaid paidamount paidtotal paid bezahlt gezahlt bezahlterbetrag gezahlterbetrag ödenen
+  ödenentutar`.replace(/\s+/g, ' ');
+
+/** "Amount due" is not among them, because some systems mean the whole amount by it. */
+export const OWED_HEADINGS = `orderstillowes stillowes stillowed owes owed owing amountowed amountowing balancedue
+  balanceowed balanceoutstanding amountoutstanding outstanding outstandingamount outstandingbalance orderbalance
+  offenerbetrag restbetrag nochoffen kalantutar kalanborç`.replace(/\s+/g, ' ');
+
 /** What was paid comes before what a ticket costs, because of discounts. The first that a file has is used. */
 export const AMOUNT_HEADINGS: [AmountKind, string][] = [
   ['price', 'pricepaid paidprice bezahlterpreis gezahlterpreis ödenenfiyat'],
-  ['line', 'totalpaid amountpaid paidamount paidtotal paid bezahlt gezahlt bezahlterbetrag gezahlterbetrag zahlbetrag'],
-  ['line', 'ödenen ödenentutar linetotal itemtotal tickettotal'],
+  ['line', RECEIVED],
+  ['line', 'zahlbetrag linetotal itemtotal tickettotal'],
   ['ticket', 'unitprice priceperticket priceeach einzelpreis stückpreis preisprokarte preisproticket birimfiyat'],
   ['price', 'price ticketprice seatprice saleprice orderitemprice grossprice preis kartenpreis ticketpreis'],
   ['price', 'verkaufspreis bruttopreis endpreis fiyat biletfiyati ücret'],
@@ -63,10 +72,8 @@ const rankOfAmount = (key: string): number => AMOUNT_HEADINGS.findIndex(([, name
 export const amountKindOf = (heading: string): AmountKind | undefined =>
   AMOUNT_HEADINGS[rankOfAmount(squeezed(bareHeading(heading)))]?.[0];
 
-const OWED =
-  /^((order)?stillowes|(balance|amount)(due|owed|outstanding)|outstanding(amount|balance)?|offenerbetrag|restbetrag|kalan(tutar|borç))$/;
-/** Whether a column says what an order has yet to pay. */
-export const isOwedHeading = (heading: string): boolean => OWED.test(squeezed(bareHeading(heading)));
+export const isReceivedHeading = (heading: string): boolean =>
+  RECEIVED.split(' ').includes(squeezed(bareHeading(heading)));
 
 const isNumeric = (value: string): boolean => /^\D{0,4}\d[\d.,' ]*\D{0,4}$/.test(value);
 
@@ -113,6 +120,11 @@ export function preferredColumns(
     const isTaken = keys.some((key) => remembered[key] === column);
     candidates.forEach((key, i) => (chosen[key] = i || isTaken ? '' : column));
   };
+  // Beside a column of debts, what was paid is only a part of the price.
+  if (keys.some((key) => (remembered[key] ?? meant.get(key)) === 'owes')) {
+    const received = keys.find((key) => isReceivedHeading(key) && !(key in chosen));
+    if (received) chosen[received] = 'paid_so_far';
+  }
   choose('price', rankOfAmount);
   for (const column of ['code', 'quantity'] as const) {
     choose(column, (key) => {
@@ -126,6 +138,11 @@ export function preferredColumns(
 const LIKE_QUANTITY =
   /qty|quanti|cantidad|aantal|anzahl|menge|adet|adedi|sayisi|^(count|n[or]?|num)$|numberof|^noof|(tickets|seats|places|plätze|karten|guests|people|persons|personen|attendees|admissions|adults|children|pax|partysize)$/;
 
+const LIKE_OWED =
+  /(?<!all|borr|foll|sh)ow(es|ed|ing)|due|outstanding|balance|unpaid|topay|offen|^rest|saldo|kalan|borç|bakiye/;
+/** A spreadsheet has its dates as numbers. */
+const LIKE_DATE = /date|datum|tarih|due(on|by|at)$/;
+
 /** What a column that is not read seems to have, if leaving it out would change the tickets or the money. */
 export function suspectedColumn(
   heading: string,
@@ -137,7 +154,13 @@ export function suspectedColumn(
   const isAboutRefunds =
     meant.get(key) === 'cancelled' || /refund(?!able|polic)|cancel|storn|erstatt|iptal|iade/.test(key);
   if (isAboutRefunds && values.some((value) => flagOf(value) !== false)) return 'cancelled';
-  if (!OTHER_STATUS.test(key) && values.some((value) => meaningOf(value) === 'unsold')) return 'status';
+  const isAgainstSale = (value: string) => ['unsold', 'unpaid'].includes(meaningOf(value));
+  if (!OTHER_STATUS.test(key) && values.some(isAgainstSale)) return 'status';
+  const hasAmounts = !LIKE_DATE.test(key) && values.some((value) => isNumeric(value) && /[1-9]/.test(value));
+  if (hasAmounts && !used.has('owes')) {
+    if (meant.get(key) === 'owes' || LIKE_OWED.test(key)) return 'owes';
+    if (/deposit|anzahlung|angezahlt|kapora/.test(key) && !used.has('paid_so_far')) return 'paid_so_far';
+  }
   const isLikePaid = /paid|zahlt|öden/.test(key) && !/fee|tax|vat|gebühr|steuer|date|paid(at|on|by)|zahltam/.test(key);
   if (isLikePaid && values.length && values.every(isNumeric)) return 'price';
   const isCounts = values.every((value) => /^-?\d{1,4}([.,]0+)?$/.test(value)) && values.some((value) => value !== '1');

@@ -1,8 +1,8 @@
-//! Whether a status in another ticket system's export means that a ticket is sold. Only whole, known words decide:
+//! Whether a status in another ticket system's export means that a ticket is sold, and paid. Only whole, known words decide:
 //! "refund requested" and "not cancelled" contain one, and mean something else.
 import { squeezed } from './table';
 
-export type Meaning = 'sold' | 'unsold' | 'unknown';
+export type Meaning = 'sold' | 'unpaid' | 'unsold' | 'unknown';
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
 
@@ -11,27 +11,26 @@ const SOLD = words(`paid fullypaid paidinfull paymentreceived sold valid active 
   nopaymentrequired succeeded successful bezahlt gezahlt verkauft gültig aktiv abgeschlossen bestätigt teilnehmend
   nimmtteil eingecheckt gedruckt eingelöst entwertet freikarte kostenlos ödendi ödenmiş satildi geçerli aktif onaylandi
   tamamlandi katiliyor kullanildi ücretsiz`);
-const UNSOLD = words(`unpaid notpaid pending paymentpending pendingpayment approvalpending awaitingpayment
-  awaitingofflinepayment overdue reserved reservation held onhold expired abandoned incomplete failed paymentfailed
+const UNPAID = words(`unpaid notpaid pending paymentpending pendingpayment awaitingpayment awaitingofflinepayment
+  overdue invoiced oninvoice outstanding paymentdue unbezahlt nichtbezahlt offen ausstehend zahlungausstehend überfällig
+  aufrechnung ödenmedi ödenmemiş bekliyor beklemede ödemebekliyor ödemebekleniyor`);
+const UNSOLD = words(`approvalpending reserved reservation held onhold expired abandoned incomplete failed paymentfailed
   declined denied rejected cancelled canceled void voided invalid deleted refunded fullyrefunded returned chargeback
   chargedback notattending waitlist waitlisted waitinglist unsold available blocked locked merchandise addon testorder
-  unbezahlt nichtbezahlt offen ausstehend zahlungausstehend freigabeausstehend überfällig reserviert reservierung
-  abgelaufen abgebrochen fehlgeschlagen abgelehnt storniert storno ungültig gelöscht erstattet rückerstattet
-  zurückerstattet zurückgegeben nimmtnichtteil nichtteilnehmend warteliste gesperrt blockiert ödenmedi bekliyor
-  beklemede ödemebekliyor ödemebekleniyor rezerve süresidoldu başarisiz iptal iptaledildi geçersiz silindi iade
-  iadeedildi katilmiyor bloke`);
+  freigabeausstehend reserviert reservierung abgelaufen abgebrochen fehlgeschlagen abgelehnt storniert storno ungültig
+  gelöscht erstattet rückerstattet zurückerstattet zurückgegeben nimmtnichtteil nichtteilnehmend warteliste gesperrt
+  blockiert rezerve süresidoldu başarisiz iptal iptaledildi geçersiz silindi iade iadeedildi katilmiyor bloke`);
 const YES = words('yes y true x 1 ja j wahr evet doğru');
 const NO = words('no n false none na nein falsch keine hayir yanliş yok notrefunded norefund notcancelled');
 
 /** One word against a ticket is enough, but all have to be for it. */
-function combined(meanings: Meaning[]): Meaning {
-  if (meanings.includes('unsold')) return 'unsold';
-  return meanings.includes('unknown') ? 'unknown' : 'sold';
-}
+const combined = (meanings: Meaning[]): Meaning =>
+  (['unsold', 'unknown', 'unpaid'] as const).find((meaning) => meanings.includes(meaning)) ?? 'sold';
 
 export function meaningOf(status: string): Meaning {
   const of = (text: string): Meaning => {
     const key = squeezed(text);
+    if (UNPAID.has(key)) return 'unpaid';
     return SOLD.has(key) ? 'sold' : UNSOLD.has(key) ? 'unsold' : 'unknown';
   };
   const whole = of(status);
@@ -60,7 +59,8 @@ function statusOfCell({ column, heading, text }: StatusCell, count: number): Sta
     if (!text) return undefined;
     if (flag === undefined) return { status: text, meaning: meaningOf(text) };
     const isClear = VALID_IF_YES.test(key) && !/^(un|in|not|nicht)/.test(key);
-    return { status: `${heading}: ${text}`, meaning: !isClear ? 'unknown' : flag ? 'sold' : 'unsold' };
+    const ifNo = /paid|zahlt|öden/.test(key) ? 'unpaid' : 'unsold';
+    return { status: `${heading}: ${text}`, meaning: !isClear ? 'unknown' : flag ? 'sold' : ifNo };
   }
   if (flag === false) return undefined;
   const isWhole = !PARTLY.test(key) && !(text === '1' && count > 1);
