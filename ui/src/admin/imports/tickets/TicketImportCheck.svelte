@@ -4,6 +4,8 @@
   import { language } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import ImportLineNotes from '$admin/imports/lists/ImportLineNotes.svelte';
+  import { isDoubt } from './doubts';
+  import EarlierTicketQuestions from './EarlierTicketQuestions.svelte';
   import type { Moving, Told } from './ticket-import.svelte';
   import UnpricedTicketQuestion from './UnpricedTicketQuestion.svelte';
   import { type MovingKey } from './words';
@@ -13,15 +15,17 @@
   /** The server names no more lines than this. */
   const FINDINGS_MAX = 1_000;
   const told = $derived(it.trial.answer);
+  const wrong = $derived(shown.wrong - shown.unclear);
   const hasPlace = $derived(it.meanings.some((one) => ['place', 'seat', 'section'].includes(one)));
   const verdict = $derived.by(() => {
-    if (it.questions || (shown.list_priced && !it.unpriced)) return t('moving.fits.open');
-    if (!shown.tickets) return t('moving.nothing');
+    if (it.questions || shown.unclear || (shown.list_priced && !it.unpriced)) return t('moving.fits.open');
+    if (!shown.tickets && !shown.completed) return t('moving.nothing');
     const hasOmissions = !it.review.isWhole || it.otherSheets.length || it.ticketsLeftOut || shown.findings.length;
     return t(hasOmissions || shown.list_priced || it.unpriced === 'free' ? 'moving.fits.partly' : 'moving.fits');
   });
   const notes = $derived(
     shown.findings
+      .filter((finding) => !isDoubt(finding))
       .toSorted((a, b) => Number(a.fits) - Number(b.fits))
       .map(({ line, why, says }) => ({
         line,
@@ -55,11 +59,13 @@
         <dd data-owed><Exact text={t('moving.owed.sum', { amount: total(shown.owed), n: shown.owing_orders })} /></dd>
       {/if}
       {@render figure(t('moving.known'), shown.known)}
+      {@render figure(t('moving.completed'), shown.completed)}
       {@render figure(t('moving.dates.left'), it.ticketsLeftOut)}
     </dl>
     <UnpricedTicketQuestion {it} told={shown} />
-    {#if shown.wrong}
-      <p class="bad"><strong>{t('moving.wrong', { n: shown.wrong })}</strong></p>
+    <EarlierTicketQuestions {it} told={shown} />
+    {#if wrong}
+      <p class="bad"><strong>{t('moving.wrong', { n: wrong })}</strong></p>
       {#if !hasPlace && shown.findings.some(({ why }) => why === 'place')}<p>{t('moving.no.place')}</p>{/if}
       <label class="check">
         <input type="checkbox" bind:checked={it.leaveOut} /><span>{t('moving.leave')}</span>
@@ -67,6 +73,6 @@
     {:else}<p>{verdict}</p>{/if}
     <p class="dim">{t('moving.quiet')}</p>
     <ImportLineNotes {notes} />
-    {#if notes.length >= FINDINGS_MAX}<p class="dim">{t('moving.more', { n: FINDINGS_MAX })}</p>{/if}
+    {#if shown.findings.length >= FINDINGS_MAX}<p class="dim">{t('moving.more', { n: FINDINGS_MAX })}</p>{/if}
   </div>
 </section>

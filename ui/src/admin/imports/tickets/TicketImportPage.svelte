@@ -11,6 +11,7 @@
   import { TEMPLATES } from '$admin/imports/lists/template';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { works } from '$admin/shared/session/session.svelte';
+  import TicketImportDone from './TicketImportDone.svelte';
   import TicketImportCheck from './TicketImportCheck.svelte';
   import { isTicket } from '$admin/shared/spreadsheets/columns';
   import { moving, type Told } from './ticket-import.svelte';
@@ -23,8 +24,6 @@
 
   let { id }: { id: string } = $props();
   const isProgramme = $derived(id === 'import');
-  /** More ids would make an address too long to reload. */
-  const LINKED_MAX = 200;
   const it = moving();
   const { work, journal, setup } = $derived(it);
   let saving = $state(false);
@@ -69,15 +68,17 @@
     const [gap] = setup.proposal.gaps;
     if (it.wanted.length) return gap ? t(`moving.gap.${gap}`) : '';
     if (it.trial.asking) return t('moving.checking');
+    if (told?.unclear) return t('moving.gap.doubts', { n: told.unclear });
     if (told?.wrong && !it.leaveOut) return t('moving.wrong', { n: told.wrong });
     if (told?.list_priced && !it.unpriced) return t('moving.gap.unpriced');
-    return !it.tickets || told?.tickets === 0 ? t('moving.nothing') : '';
+    return !it.tickets || (told && !told.tickets && !told.completed) ? t('moving.nothing') : '';
   });
   const action = $derived.by(() => {
     const n = setup.proposal.dates.length;
     if (n) return t(it.tickets ? 'moving.create.check' : 'moving.create', { n });
     if (it.wanted.length) return t('moving.continue');
-    return told?.tickets ? t('moving.do', { n: told.tickets }) : t('moving.do.none');
+    if (told?.tickets) return t('moving.do', { n: told.tickets });
+    return told?.completed ? t('moving.do.complete', { n: told.completed }) : t('moving.do.none');
   });
   const doing = $derived.by(() => {
     if (journal.progress) return t(`moving.${journal.progress.doing}`, journal.progress);
@@ -111,7 +112,7 @@
   {/if}
 </Head>
 {#if work.problem}<Refusal problem={work.problem} />{/if}
-{#if it.trial.problem}<Refusal problem={it.trial.problem} retry={() => it.ask()} />{/if}
+{#if it.trial.problem}<Refusal problem={it.trial.problem} retry={() => it.check()} />{/if}
 {#if doing}
   <div class="note" data-doing>
     <p class="row">
@@ -158,41 +159,7 @@
   </p>{/if}
 <div class="stack">
   {#if it.done}
-    {const { told: result, made } = $derived(it.done)}
-    {const tickets = $derived(result?.tickets ?? 0)}
-    {const dates = $derived(made.filter(({ kind }) => kind === 'date').map((date) => date.id))}
-    <div class="card empty" data-done={tickets}>
-      <h2>
-        {tickets ? t('moving.done', { n: tickets }) : t(made.length ? 'moving.done.dates' : 'moving.nothing')}
-      </h2>
-      {#if tickets}<p>{t('moving.done.more')}</p>{/if}
-      {#if result?.owing_orders}
-        <p>
-          {t('moving.done.owing', { n: result.owing_orders })}
-          <a href="/admin/orders?view=unpaid">{t('moving.done.owing.show')}</a>
-        </p>
-      {/if}
-      {#if made.length}<p>{t('moving.created', { things: counted(made) })} {t('moving.done.drafts')}</p>{/if}
-      {#each made.filter(({ partial }) => partial) as { id, name } (id)}
-        <p><a href="/admin/plan/{id}">{t('moving.done.plan', { name })}</a></p>
-      {/each}
-      {#each it.otherSheets as { index, name } (index)}
-        <p>
-          {t('moving.sheet.left', { name })}
-          {@render button(t('moving.sheet.continue', { name }), () => work.do(() => it.continueWith(index)))}
-        </p>
-      {/each}
-      <p class="row">
-        {#if dates.length && dates.length <= LINKED_MAX}<a
-            class="button main"
-            href="/admin/prices?dates={dates.join()}"
-          >
-            {t('moving.publish')}
-          </a>{/if}
-        {#if made.length}<a class="button" href="/admin/programme">{t('moving.dates.add')}</a>{/if}
-        {#if tickets}<a class="button" href="/admin/orders">{t('moving.orders')}</a>{/if}
-      </p>
-    </div>
+    <TicketImportDone {it} {...it.done} />
   {:else if limit}<p class="note bad" role="alert" data-limit>{limit}</p>{/if}
   <ImportFileSteps
     list={it}
@@ -223,8 +190,5 @@
   progress {
     flex: 1;
     accent-color: var(--accent);
-  }
-  .empty .row {
-    justify-content: center;
   }
 </style>

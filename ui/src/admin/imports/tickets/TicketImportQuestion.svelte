@@ -1,5 +1,6 @@
 <!-- A question about the file, with a few answers of which none is chosen for the user. -->
 <script lang="ts" generics="T extends string | boolean">
+  import type { Snippet } from 'svelte';
   import LineNumberList from './LineNumberList.svelte';
 
   type Props = {
@@ -10,8 +11,9 @@
     options: [T, string][];
     value: T | undefined;
     onanswer: (value: T) => void;
+    children?: Snippet;
   };
-  let { name, question, detail, lines, options, value, onanswer }: Props = $props();
+  let { name, question, detail, lines, options, value, onanswer, children }: Props = $props();
   const id = $props.id();
 </script>
 
@@ -19,6 +21,7 @@
   <p {id}><strong>{question}</strong></p>
   {#if detail}<p>{detail}</p>{/if}
   {#if lines?.length}<div><LineNumberList {lines} /></div>{/if}
+  {@render children?.()}
   <div class="row">
     {#each options as [option, label] (label)}
       <label class="check">

@@ -14,7 +14,7 @@
   function answer(unpriced: 'list' | 'free'): void {
     const changesPrices = unpriced === 'free' || it.unpriced === 'free';
     it.unpriced = unpriced;
-    if (changesPrices) it.ask();
+    if (changesPrices) it.check();
   }
 </script>
 

@@ -8,6 +8,7 @@ import { organization } from '$admin/shared/session/session.svelte';
 import { Trial } from '$admin/catalogue/venues/trial.svelte';
 import { entriesOf, isTicket, ticketOf } from '$admin/shared/spreadsheets/columns';
 import { meaningsOf, nameCandidates, rememberColumns, ticketColumns, ticketMenu, TICKETS } from './ticket-file-format';
+import { answered, type DoubtAnswers } from './doubts';
 import { Journal } from './journal.svelte';
 import { rememberMatches, suggestionsFor } from './showtime-matches';
 import { type Answers, type Decided, reviewOf } from './review';
@@ -27,6 +28,8 @@ export class Moving extends ListFile {
   answers: Answers = $state.raw({});
   /** What tickets without a price cost. */
   unpriced: 'list' | 'free' | undefined = $state();
+  /** Which lines are tickets from an earlier import, where the server cannot tell. */
+  doubts: DoubtAnswers = $state.raw({ lines: [] });
   /** The sheets of this file that have been imported. */
   imported: number[] = $state.raw([]);
   leaveOut = $state(false);
@@ -158,6 +161,11 @@ export class Moving extends ListFile {
     this.ask();
   }
 
+  resolve(doubts: DoubtAnswers): void {
+    this.doubts = doubts;
+    this.check();
+  }
+
   private send(preview: boolean): Promise<Told> {
     const tickets = this.included
       .flatMap(({ text, entries }) =>
@@ -168,7 +176,8 @@ export class Moving extends ListFile {
           ),
       )
       .sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
-    const body = { preview, leave_out: this.leaveOut, source: this.file?.name.slice(0, 200) ?? '', tickets };
+    const source = this.file?.name.slice(0, 200) ?? '';
+    const body = { preview, leave_out: this.leaveOut, source, tickets: answered(tickets, this.doubts) };
     return given(
       client.POST('/api/v1/organizations/{organization}/imports', {
         params: { path: { organization: this.house } },
@@ -176,8 +185,12 @@ export class Moving extends ListFile {
       }),
     );
   }
-  /** Has the server check the tickets, once each has a date. */
+  /** The tickets are read differently now, so answers about earlier imports may no longer hold. */
   ask(): void {
+    this.resolve({ lines: [] });
+  }
+  /** Has the server check the tickets, once each has a date. */
+  check(): void {
     this.trial.ask(
       this.open.length || this.wanted.length || !this.tickets || this.tickets > IMPORTED_TICKETS_MAX
         ? undefined
