@@ -99,6 +99,7 @@ export const moving = (demo) => ({
     await take();
     await page.getByLabel('Time zone').selectOption('America/New_York');
     await page.getByLabel('Capacity').fill('50');
+    for (const [band, price] of [['Auditorium', '40'], ['General admission', '15']]) await page.locator(`[data-band="${band}"] input`).fill(price);
     await page.getByText('1 venue, 1 seating plan, 1 event').waitFor();
     assert.deepEqual([await counts(), await barriers(page), await tooWide(page)], [[0, 0, 0], [], '']);
 

@@ -8,6 +8,7 @@
   import { zones } from '$admin/shared/plans/venue';
   import PlanOptions from './SeatingPlanOptions.svelte';
   import { BEST_FIT } from './choose-plan';
+  import PriceBandFields from './PriceBandFields.svelte';
   import { CURRENCIES } from './pricing';
   import type { Hall } from './proposal';
   import type { Setup } from './setup.svelte';
@@ -83,8 +84,8 @@
         <span class="hint">{word('moving.currency.more')}</span>
       </label>
       {#if setup.shows.some(({ when }) => when.some((day) => !day.includes('T')))}<label class="field"><span>{word('moving.time')}</span><input type="time" required bind:value={setup.time} /></label>{/if}
-      {#if dates.some(({ lacking }) => lacking)}<label class="field"><span>{word('moving.price')}</span><input inputmode="decimal" required bind:value={setup.price} /></label>{/if}
     </div>
+    <PriceBandFields {setup} />
   </div>
   {#if dates.length}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -92,7 +93,8 @@
       <table class="list-table">
         <thead><tr><th scope="col">{word('moving.start')}</th><th scope="col">{word('moving.column.event')}</th><th scope="col">{word('moving.column.venue')}</th><th scope="col">{word('moving.plan')}</th><th scope="col">{word('moving.prices')}</th></tr></thead>
         <tbody>
-          {#each dates as { shows, starts_at, title, event, hall, plan, tiers, unpriced } (shows[0])}
+          {#each dates as { shows, starts_at, title, event, hall, plan, tiers, bands, unpriced } (shows[0])}
+            {@const open = [...bands.map(({ category }) => category).filter((name) => !tiers.some((tier) => tier.categories.includes(name))), ...unpriced]}
             {@const when = `${date(starts_at, hall.zone, { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })}, ${time(starts_at, hall.zone)}`}
             <tr>
               <th scope="row"><Exact text={when} /></th>
@@ -108,7 +110,7 @@
               </td>
               <td>
                 {#each tiers as { id, name, ticket_types: types } (id)}{#if types}<div><Exact text="{name}: {types.map(priced).join(' · ')}" /></div>{/if}{/each}
-                {#if unpriced.length}<div class="dim">{word('moving.unpriced', { names: list(unpriced) })}</div>{/if}
+                {#if open.length}<div class="dim">{word('moving.unpriced', { names: list(open) })}</div>{/if}
               </td>
             </tr>
           {/each}

@@ -25,7 +25,7 @@ function propose(lines: string[], { choice = {}, entered = {}, loaded = PLANS }:
   const { shows } = read(['Event,Venue,Section,Seat,Price,Date,Seating plan,Seat ID,Row', ...file].join('\n'));
   const sources = sourcesOf(shows, { section: 'Hall', area: 'Floor', type: 'Standard', plan: 'Plan' });
   const halls = sources.map((source) => hallOf(source, choice, HOUSE, 'UTC'));
-  const form = { currency: 'EUR', type: 'Standard', fallback: undefined, time: '', now: 0 };
+  const form = { currency: 'EUR', type: 'Standard', confirmed: {}, time: '', now: 0 };
   return proposalOf(halls, HOUSE, loaded, { ...form, entered: { [shows[0]?.text ?? '']: entered } });
 }
 const chosen = (lines: string[], options?: Options) => propose(lines, options).dates.map(({ plan }) => plan);
@@ -41,7 +41,7 @@ test.each([
 
 test('performances of one event get the price bands of their own plans', () => {
   const { dates } = propose(['1,,P-A,A', '2,,S-A,A']);
-  expect(dates.map(({ tiers }) => tiers.map(({ name }) => name))).toEqual([['Premium'], ['Bench']]);
+  expect(dates.map(({ bands }) => bands.map(({ category }) => category))).toEqual([['Premium'], ['Bench']]);
 });
 
 test('staff can choose a plan for a venue, and another for one performance', () => {
@@ -53,7 +53,10 @@ test('staff can choose a plan for a venue, and another for one performance', () 
 
 test('nothing is created until all the plans in question have been compared', () => {
   const loaded = { studio2: PLANS.studio2 };
-  expect(propose(['1,,S-A,A'], { loaded })).toMatchObject({ gaps: ['plan'], unloaded: ['studio1', 'playhouse'] });
+  expect(propose(['1,,S-A,A'], { loaded })).toMatchObject({
+    gaps: ['plan', 'price'],
+    unloaded: ['studio1', 'playhouse'],
+  });
   expect(propose(['1,Studio,S-A,A'], { loaded }).unloaded).toEqual(['studio1']);
 });
 

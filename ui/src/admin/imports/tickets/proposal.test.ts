@@ -12,7 +12,8 @@ const PLAN = categoriesOf({ seats: ['Best', 'Good', 'Cheap'].map((category, i) =
 
 function propose(text: string, catalogue = EMPTY, choice: Partial<Choice> = {}, form: Partial<Form> = {}) {
   const halls = sourcesOf(read(text).shows, { section: 'Hall', area: 'Floor', type: 'Standard', plan: 'Plan' }).map((source) => hallOf(source, choice, catalogue, 'Europe/Vienna'));
-  const proposal = proposalOf(halls, catalogue, { pln: PLAN }, { currency: 'EUR', type: 'Standard', fallback: undefined, entered: {}, time: '', now: Date.parse('2026-01-01'), ...form });
+  const proposed = (confirmed: Form['confirmed']) => proposalOf(halls, catalogue, { pln: PLAN }, { currency: 'EUR', type: 'Standard', confirmed, entered: {}, time: '', now: Date.parse('2026-01-01'), ...form });
+  const proposal = proposed(Object.fromEntries(proposed({}).dates.flatMap(({ bands }) => bands).map(({ key }) => [key, { price: '25' }])));
   const prices = proposal.dates.map(({ tiers }) => tiers.flatMap((tier) => (tier.ticket_types ?? []).map((type) => `${tier.categories} ${type.name} ${type.price.amount}${type.hidden ? ' hidden' : ''}`)));
   return { ...proposal, prices, plan: planOf(halls[0]!).trim().split('\n').slice(1), kinds: stepsOf(proposal.dates, 'Plan').map(({ kind }) => kind) };
 }
@@ -27,17 +28,18 @@ test('each thing is created once, however it is spelled, and times follow the cl
 
 test('an existing venue, plan, event and date are reused', () => {
   const file = show('Place;Price', 'id0;50', 'Stalls, Row 02, Seat 1;30');
-  expect(propose(file, HOUSE)).toMatchObject({ kinds: ['date'], prices: [['Best Standard 5000', 'Good Standard 3000']], dates: [{ starts_at: '2027-01-06T00:30:00.000Z', unpriced: ['Cheap'] }] });
+  expect(propose(file, HOUSE)).toMatchObject({ kinds: ['date'], prices: [['Best Standard 2500', 'Good Standard 2500']], dates: [{ starts_at: '2027-01-06T00:30:00.000Z', unpriced: ['Cheap'] }] });
   const again = propose(file, { ...HOUSE, dates: [{ id: 'sht', title: 'Hamlet', venue: 'ven', starts_at: '2027-01-06T00:30:00Z' }] });
   expect([again.kinds, Object.values(again.found)]).toEqual([[], ['sht']]);
 });
 
-test('a type costs what was paid most often, and complimentary tickets are for staff', () => {
-  const file = show('Seat;Type;Price', 'A1;Child;10', 'A2;Adult;40', 'A3;Adult;30', 'A4;adult;30,00 €', 'A5;Press;0');
-  expect(propose(`${file}\nHamlet;2027-01-06 19:30;Playhouse;A1;Adult;35`).prices).toEqual([3000, 3500].map((adult) => [`Hall Adult ${adult}`, 'Hall Child 1000', 'Hall Press 0 hidden']));
-  expect(propose(show('Seat;Price', 'A1;0')).prices).toEqual([['Hall Standard 0']]);
+test('amounts and currencies are read as files write them', () => {
   expect(['45 TL', 'EUR 45.0000', '1.045,50 €', 'free'].map((text) => paidOf(text, 'EUR'))).toEqual([4500, 4500, 104_550, undefined]);
   expect(['£5', '5 CHF', '5'].map((price) => currencyIn(read(show('Price', price)).rows))).toEqual(['GBP', 'CHF', undefined]);
+});
+
+test('nothing is created until staff have given the full price', () => {
+  expect(propose(show('Row;Seat;Price', '1;1;30'), HOUSE, {}, { confirmed: {} }).gaps).toEqual(['price']);
 });
 
 test('a new plan has the sold seats in order, and areas with the capacity that was entered', () => {
@@ -55,7 +57,6 @@ test('a list of dates has prices for a category, for the whole plan, or none', (
 });
 
 test.each<[string, string, Partial<Form>?]>([
-  ['price', show('Row;Seat', '1;1'), { fallback: 500 }],
   ['start', 'Event,Date\nHamlet,2027-01-05', { time: '19:30' }],
   ['start', 'Event,Date\nHamlet,05/06/2027 19:30'],
   ['title', 'Row,Seat,Price\n1,1,5', { entered: { '': { title: 'Lear', start: '2027-01-05T19:30' } } }],

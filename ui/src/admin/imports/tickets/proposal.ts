@@ -1,7 +1,7 @@
 //! What would be created for the shows that have no date here, and what the user still has to enter. Pure.
 import { momentOf } from '$admin/kit/time/wall';
 import { BEST_FIT, bestFit, candidatesOf, plansNamed, type VenuePlan } from './choose-plan';
-import { type Priced, pricesOf, type Pricing } from './pricing';
+import { fullPriceOf, type Priced, pricesOf, type Pricing } from './price-bands';
 import { type Categories, categoriesOf, csvOfSeating, type Drafted, drafted, type Names } from './seating';
 import { CREATE, grouped, keyOf, type Show } from './shows';
 
@@ -96,13 +96,13 @@ export function proposalOf(halls: Hall[], catalogue: Catalogue, plans: Record<st
   });
   const unloaded = [...new Set(slots.flatMap(({ candidates }) => candidates))].filter((id) => id !== CREATE && !plans[id]);
   if (unloaded.length) gaps.add('plan');
-  const dates = [...grouped(slots, ({ hall, plan, title }) => `${hall.key} ${plan} ${keyOf(title)}`).values()].flatMap((run) => {
+  const dates = [...grouped(slots, ({ hall, plan, title }) => `${hall.key} ${plan} ${keyOf(title)}`)].flatMap(([key, run]) => {
     const [{ hall, plan, title }] = run;
     const categories = plan === CREATE ? hall.categories : plans[plan];
-    const prices = pricesOf(run.map(({ shows }) => shows.flatMap(({ entries }) => entries)), categories ?? { all: [], of: () => [] }, form);
+    const prices = pricesOf(key, run.map(({ shows }) => shows.flatMap(({ entries }) => entries)), categories ?? { all: [], of: () => [] }, form);
     const event = catalogue.events.find((of) => keyOf(of.title) === keyOf(title))?.id;
     return run.map(({ shows, starts_at, missingPlan }, i): NewDate => ({ ...(prices[i] as Priced), shows: shows.map(({ text }) => text), hall, plan, missingPlan, title, event, starts_at }));
   });
-  if (form.fallback === undefined && dates.some(({ lacking }) => lacking)) gaps.add('price');
+  if (dates.some(({ bands }) => bands.some((band) => fullPriceOf(band, form) === undefined))) gaps.add('price');
   return { dates: dates.sort((a, b) => a.starts_at.localeCompare(b.starts_at)), found, unloaded, gaps: [...gaps] };
 }

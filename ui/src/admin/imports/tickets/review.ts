@@ -93,6 +93,7 @@ function shortfallOf(ignored: IgnoredColumn[], rows: Line[], tickets: Entry[]) {
     const short = tickets.filter((of) => isPaidLess(of, cells.get(of.line)?.[at] ?? '', isPerTicket));
     if (short.length) return { at, heading, lines: short.map(({ line }) => line) };
   }
+  return undefined;
 }
 
 /** Makes a status unknown where the other lines cast doubt on it. */

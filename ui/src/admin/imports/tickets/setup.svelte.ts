@@ -3,10 +3,10 @@ import { client, given } from '$lib/api/client';
 import { problemOf } from '$lib/api/problem';
 import { events, venues } from '$admin/catalogue/showtimes/reading';
 import { houseZone } from '$admin/kit/time/days';
-import { amountOf } from '$admin/kit/money/amounts';
 import { houseCurrency } from '$admin/shared/books/currencies';
 import { type Listed, toCome } from '$admin/shared/showtimes/programme';
 import { type Kept, plansOf } from '$admin/catalogue/venues/trial.svelte';
+import type { Confirmed } from './price-bands';
 import { currencyIn } from './pricing';
 import { type Catalogue, type Choice, type Entered, type Hall, hallOf, proposalOf, sourcesOf } from './proposal';
 import { type Categories, categoriesOf, seatingOf } from './seating';
@@ -19,9 +19,10 @@ export class Setup {
   dates: Listed[] = $state.raw([]);
   catalogue: Catalogue = $state.raw({ venues: [], events: [], dates: [] });
   entered: Record<string, Entered> = $state.raw({});
-  /** For lines without a time, and without a price. */
+  /** By the key of a price band. */
+  confirmed: Record<string, Confirmed> = $state.raw({});
+  /** For lines without a time. */
   time = $state('');
-  price = $state('');
   chosenCurrency = $state('');
   private houseCurrency = $state('EUR');
   private chosen: Record<string, Partial<Choice>> = $state.raw({});
@@ -35,7 +36,7 @@ export class Setup {
   readonly halls = $derived(this.sources.map((of) => hallOf(of, this.chosen[of.key] ?? {}, this.catalogue, houseZone)));
   readonly currency = $derived(this.chosenCurrency || (currencyIn(this.shows.flatMap(({ entries }) => entries)) ?? this.houseCurrency));
   readonly proposal = $derived(proposalOf(this.halls, this.catalogue, this.plans, {
-    entered: this.entered, time: this.time, currency: this.currency, type: this.names.type, fallback: amountOf(this.price, this.currency), now: Date.now(),
+    entered: this.entered, time: this.time, currency: this.currency, type: this.names.type, confirmed: this.confirmed, now: Date.now(),
   }));
   readonly steps = $derived(stepsOf(this.proposal.dates, this.names.plan));
 
@@ -62,6 +63,9 @@ export class Setup {
   choosePlan({ key, shows }: Hall, plan: string): void {
     this.choose(key, { plan });
     for (const { text } of shows) if (this.entered[text]?.plan) this.enter(text, { plan: '' });
+  }
+  confirm(band: string, change: Confirmed): void {
+    this.confirmed = { ...this.confirmed, [band]: { ...this.confirmed[band], ...change } };
   }
   enter(show: string, change: Entered): void {
     this.entered = { ...this.entered, [show]: { ...this.entered[show], ...change } };
