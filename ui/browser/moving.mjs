@@ -63,6 +63,7 @@ export const moving = (demo) => ({
     await page.locator('[data-told="4"]').waitFor();
     for (const [part, text] of [['unused', 'Notes'], ['hidden-columns', 'Total Paid'], ['sheets', 'Desk']]) await page.locator(`[data-${part}]`).getByText(text).waitFor();
     assert.deepEqual([await page.getByText('Every line fits').count(), await barriers(page), await tooWide(page)], [0, [], '']);
+    await page.getByLabel('The file has no names').check();
     for (const [question, answer] of [['hidden', 'Import'], ['struck', 'Leave out'], ['status', 'Leave these out'], ['unpriced', 'Nothing']]) {
       await page.locator('[data-told]').waitFor();
       assert.ok(await page.getByRole('button', { name: /^Import \d/ }).isDisabled());

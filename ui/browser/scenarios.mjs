@@ -84,6 +84,7 @@ const FILES = {
   'first.mjs': 'first',
   'going-live.mjs': 'goingLive',
   'moving.mjs': 'moving',
+  'moving-again.mjs': 'movingAgain',
   'lists.mjs': 'lists',
   'season.mjs': 'season',
   'organiser.mjs': 'organiser',

@@ -10,6 +10,7 @@
 
   const columnOf = (part: string) => it.columns.find(({ meaning, sample }) => meaning === part && sample)?.at;
   const offered = (part: string) => it.columns.filter(({ meaning, sample }) => sample && [part, ''].includes(meaning));
+  const hasColumn = $derived(PARTS.some((part) => columnOf(part) !== undefined));
 
   function choose(part: string, at: number | undefined): void {
     const before = columnOf(part);
@@ -36,7 +37,7 @@
         </label>
       {/each}
     </div>
-    {#if PARTS.every((part) => columnOf(part) === undefined)}
+    {#if !hasColumn}
       <label class="check">
         <input
           type="checkbox"
@@ -46,6 +47,8 @@
       </label>
     {/if}
   </div>
+{:else if it.tickets && !it.questions && !hasColumn}
+  <p class="note warn">{t('moving.names.none')}. {t('moving.names.why')}</p>
 {/if}
 
 <style>
