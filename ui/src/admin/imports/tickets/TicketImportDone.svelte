@@ -9,7 +9,7 @@
   /** More ids would make an address too long to reload. */
   const LINKED_MAX = 200;
 
-  const { tickets = 0, completed = 0, without_code = 0, owing_orders = 0, unclear = 0 } = $derived({ ...told });
+  const { tickets = 0, completed = 0, without_code = 0, owing_orders = 0 } = $derived({ ...told });
   const dates = $derived(made.filter(({ kind }) => kind === 'date').map(({ id }) => id));
   const title = $derived.by(() => {
     if (tickets) return t('moving.done', { n: tickets });
@@ -28,8 +28,6 @@
     </p>
     {#if completed}<p>{t('moving.done.completed', { n: completed })}</p>{/if}
   {/if}
-  <!-- Somebody else's import can raise a doubt after the check. -->
-  {#if unclear}<p class="bad">{t('moving.done.doubts', { n: unclear })}</p>{/if}
   {#if owing_orders}
     <p>
       {t('moving.done.owing', { n: owing_orders })}

@@ -216,6 +216,8 @@ export class Moving extends ListFile {
   }
   async save(): Promise<void> {
     const sent = this.send(false);
+    // A refusal means that something has changed since the check, which may now have a question.
+    if (!this.created) sent.catch(() => this.check());
     this.finish(await (this.created ? this.orAbandon(sent) : sent));
   }
   /** From here on, what was created stays. */
