@@ -64,6 +64,7 @@ export const moving = (demo) => ({
     await page.locator('[data-told="4"]').waitFor();
     for (const [part, text] of [['unused', 'Notes'], ['hidden-columns', 'Total Paid'], ['sheets', 'Desk']]) await page.locator(`[data-${part}]`).getByText(text).waitFor();
     assert.deepEqual([await page.getByText('Every line fits').count(), await barriers(page), await tooWide(page)], [0, [], '']);
+    await page.getByLabel('The file has no names').check();
     for (const [question, answer] of [['hidden', 'Import'], ['struck', 'Leave out'], ['status', 'Leave these out'], ['unpriced', 'Nothing']]) {
       await page.locator('[data-told]').waitFor();
       assert.ok(await page.getByRole('button', { name: /^Import \d/ }).isDisabled());
@@ -100,6 +101,7 @@ export const moving = (demo) => ({
     await take();
     await page.getByLabel('Time zone').selectOption('America/New_York');
     await page.getByLabel('Capacity').fill('50');
+    for (const [band, price] of [['Auditorium', '40'], ['General admission', '15']]) await page.locator(`[data-band="${band}"] input`).fill(price);
     await page.getByText('1 venue, 1 seating plan, 1 event').waitFor();
     assert.deepEqual([await counts(), await barriers(page), await tooWide(page)], [[0, 0, 0], [], '']);
 

@@ -2,6 +2,7 @@
 <script lang="ts">
   import UnusedColumnsNotice from '$admin/imports/lists/UnusedColumnsNotice.svelte';
   import LineNumberList from './LineNumberList.svelte';
+  import NameColumnQuestion from './NameColumnQuestion.svelte';
   import type { Moving } from './ticket-import.svelte';
   import TicketImportQuestion from './TicketImportQuestion.svelte';
   import TicketStatusFields from './TicketStatusFields.svelte';
@@ -21,6 +22,7 @@
 </script>
 
 <h3>{t('moving.review')}</h3>
+<NameColumnQuestion {it} />
 <TicketStatusFields {it} />
 {#if review.isCut}<p class="bad">{t('moving.cut')}</p>{/if}
 {#if review.swallowed.length}<div>
@@ -68,12 +70,33 @@
   />
 {/if}
 
-{#if review.owing.length}
-  <div class="note warn" data-owing>
-    <p>{t('moving.owing')}</p>
-    <LineNumberList lines={review.owing} />
-  </div>
+{#if review.shortfall}
+  {const { at, heading, lines } = $derived(review.shortfall)}
+  <TicketImportQuestion
+    name="shortfall"
+    question={t('moving.shortfall.ask', { paid: review.priceHeading ?? '', price: heading })}
+    {lines}
+    options={[
+      [false, t('moving.shortfall.owed')],
+      [true, t('moving.shortfall.discount')],
+    ]}
+    value={answers.isDiscount}
+    onanswer={(isDiscount) => (isDiscount ? it.answer({ isDiscount }) : it.oweRestOf(at))}
+  />
 {/if}
+{#if review.asksOwedFor}
+  <TicketImportQuestion
+    name="owed"
+    question={t('moving.price.ask', { name: review.owedHeading || t('moving.column.owes') })}
+    options={[
+      ['line', t('moving.owed.line')],
+      ['order', t('moving.owed.order')],
+    ]}
+    value={answers.owedFor}
+    onanswer={(owedFor) => it.answer({ owedFor })}
+  />
+{/if}
+
 {#if review.assumesOne}<p>{t('moving.quantity.none')}</p>{/if}
 {#if review.sharedCodes.length}<div>
     <p>{t('moving.why.one_code')}</p>

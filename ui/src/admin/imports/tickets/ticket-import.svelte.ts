@@ -7,10 +7,11 @@ import { ListFile } from '$admin/imports/lists/list-file.svelte';
 import { organization } from '$admin/shared/session/session.svelte';
 import { Trial } from '$admin/catalogue/venues/trial.svelte';
 import { entriesOf, isTicket, ticketOf } from '$admin/shared/spreadsheets/columns';
-import { meaningsOf, rememberColumns, ticketColumns, ticketMenu, TICKETS } from './ticket-file-format';
+import { meaningsOf, nameCandidates, rememberColumns, ticketColumns, ticketMenu, TICKETS } from './ticket-file-format';
+import { answered, type DoubtAnswers } from './doubts';
 import { Journal } from './journal.svelte';
 import { rememberMatches, suggestionsFor } from './showtime-matches';
-import { type Answers, reviewOf } from './review';
+import { type Answers, type Decided, reviewOf } from './review';
 import { Setup } from './setup.svelte';
 import { CREATE, NONE, type Show, showsIn } from './shows';
 import type { Made } from './steps';
@@ -27,10 +28,12 @@ export class Moving extends ListFile {
   answers: Answers = $state.raw({});
   /** What tickets without a price cost. */
   unpriced: 'list' | 'free' | undefined = $state();
+  /** Which lines are tickets from an earlier import, where the server cannot tell. */
+  doubts: DoubtAnswers = $state.raw({ lines: [] });
   /** The sheets of this file that have been imported. */
   imported: number[] = $state.raw([]);
   leaveOut = $state(false);
-  done: { tickets: number; made: Made[] } | undefined = $state.raw();
+  done: { told: Told | undefined; made: Made[] } | undefined = $state.raw();
   setup: Setup = $state.raw(new Setup(() => this.wanted));
   readonly house = organization() ?? '';
   readonly journal = new Journal(`usher.moving-made.${this.house}`);
@@ -76,9 +79,15 @@ export class Moving extends ListFile {
     this.tickets > IMPORTED_TICKETS_MAX ? [] : this.shows.filter(({ text }) => this.matched[text] === CREATE),
   );
   readonly asksFirst = $derived(!!this.first || this.shows.some(({ when }) => when.length > 1));
+  readonly asksNames = $derived(
+    this.tickets > 0 && this.answers.hasNames !== false && nameCandidates(this.columns).length > 0,
+  );
   /** The number of questions about the file that staff have yet to answer. */
   readonly questions = $derived(
-    this.review.open + this.columns.filter(({ asks }) => asks).length + Number(this.asksFirst && !this.first),
+    this.review.open +
+      this.columns.filter(({ asks }) => asks).length +
+      Number(this.asksFirst && !this.first) +
+      Number(this.asksNames),
   );
 
   constructor() {
@@ -118,12 +127,13 @@ export class Moving extends ListFile {
     const before = this.columns;
     // Answers about prices and quantities were about the columns that had them before.
     const isAboutAmounts = [this.meanings[at] ?? '', meaning].some((one) =>
-      ['price', 'quantity', 'order'].includes(one),
+      ['price', 'paid_so_far', 'owes', 'quantity', 'order'].includes(one),
     );
     super.chooseMeaning(at, meaning);
     rememberColumns(this.columns.filter((column, nth) => column.meaning !== before[nth]?.meaning));
     if (isAboutAmounts) this.unpriced = undefined;
-    this.answer(isAboutAmounts ? { priceFor: undefined, quantityFor: undefined } : {});
+    const unanswered = { priceFor: undefined, quantityFor: undefined, owedFor: undefined, isDiscount: undefined };
+    this.answer(isAboutAmounts ? unanswered : {});
   }
   override chooseFirst(first: First | undefined): void {
     super.chooseFirst(first);
@@ -134,17 +144,26 @@ export class Moving extends ListFile {
     this.answers = { ...this.answers, ...change };
     this.ask();
   }
-  /** Lines with these statuses are sold tickets, or are not. */
-  count(statuses: string[], counts: boolean): void {
+  decide(statuses: string[], meaning: Decided): void {
     this.answer({
-      statuses: { ...this.answers.statuses, ...Object.fromEntries(statuses.map((status) => [status, counts])) },
+      statuses: { ...this.answers.statuses, ...Object.fromEntries(statuses.map((status) => [status, meaning])) },
     });
+  }
+  /** This column has the price, and the one that was taken for it has only what was paid so far. */
+  oweRestOf(at: number): void {
+    this.chooseMeaning(this.meanings.indexOf('price'), 'paid_so_far');
+    this.chooseMeaning(at, 'price');
   }
   /** A show in the file is this date here. */
   match(show: string, showtime: string): void {
     this.chosen = { ...this.chosen, [show]: showtime };
     rememberMatches({ [show]: showtime });
     this.ask();
+  }
+
+  resolve(doubts: DoubtAnswers): void {
+    this.doubts = doubts;
+    this.check();
   }
 
   private send(preview: boolean): Promise<Told> {
@@ -157,7 +176,8 @@ export class Moving extends ListFile {
           ),
       )
       .sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
-    const body = { preview, leave_out: this.leaveOut, source: this.file?.name.slice(0, 200) ?? '', tickets };
+    const source = this.file?.name.slice(0, 200) ?? '';
+    const body = { preview, leave_out: this.leaveOut, source, tickets: answered(tickets, this.doubts) };
     return given(
       client.POST('/api/v1/organizations/{organization}/imports', {
         params: { path: { organization: this.house } },
@@ -165,8 +185,12 @@ export class Moving extends ListFile {
       }),
     );
   }
-  /** Has the server check the tickets, once each has a date. */
+  /** The tickets are read differently now, so answers about earlier imports may no longer hold. */
   ask(): void {
+    this.resolve({ lines: [] });
+  }
+  /** Has the server check the tickets, once each has a date. */
+  check(): void {
     this.trial.ask(
       this.open.length || this.wanted.length || !this.tickets || this.tickets > IMPORTED_TICKETS_MAX
         ? undefined
@@ -188,15 +212,17 @@ export class Moving extends ListFile {
       ...Object.fromEntries(this.journal.made.flatMap(({ id, shows = [] }) => shows.map((show) => [show, id]))),
     };
     if (this.tickets) this.ask();
-    else this.finish(0);
+    else this.finish();
   }
   async save(): Promise<void> {
     const sent = this.send(false);
-    this.finish((await (this.created ? this.orAbandon(sent) : sent)).tickets);
+    // A refusal means that something has changed since the check, which may now have a question.
+    if (!this.created) sent.catch(() => this.check());
+    this.finish(await (this.created ? this.orAbandon(sent) : sent));
   }
   /** From here on, what was created stays. */
-  finish(tickets: number): void {
-    this.done = { tickets, made: this.journal.made };
+  finish(told?: Told): void {
+    this.done = { told, made: this.journal.made };
     rememberMatches(this.created ?? {});
     this.journal.keep();
     [this.created, this.journal.stayed] = [undefined, undefined];
