@@ -1,6 +1,6 @@
 <!-- What was refused to staff: in words, with all that the server says of it. -->
 <script lang="ts">
-  import { plainDetail, type Problem, titleOf, toldInParts, toldStaff } from '$lib/api/problem';
+  import { fieldErrors, plainDetail, type Problem, titleOf, toldInParts, toldStaff } from '$lib/api/problem';
   import { language, say } from '$lib/i18n/words.svelte';
   import { tell } from 'texts:admin';
   import Exact from '$lib/components/Exact.svelte';
@@ -14,10 +14,11 @@
   const detail = $derived(advice ?? own[1] ?? (isTitleEnough ? toldInParts(problem)[1] : problem.reason || problem.detail ? toldStaff(problem) : ''));
   /** The general rules name their field only by its name in the API, so their texts cannot say which one is meant. */
   const namesField = $derived(!!(problem.values?.member ?? problem.values?.of));
-  const fieldName = (pointer = '') => pointer.replace(/[#/_]+/g, ' ').replace(/\b\d+\b/g, (index) => String(Number(index) + 1)).trim();
+  /** No text says why such an entry is refused, so in other languages the server's sentence is unfolded. */
+  const isOnlyExplanation = $derived(problem.code === 'malformed-request' && !!problem.errors?.[0]?.pointer);
 </script>
 
-{#snippet errors()}{#each problem.errors ?? [] as error (error.pointer)}<p>{[fieldName(error.pointer), error.detail].filter(Boolean).join(': ')}</p>{/each}{/snippet}
+{#snippet errors()}{#each fieldErrors(problem) as error, at (at)}{#if error !== detail}<p>{error}</p>{/if}{/each}{/snippet}
 
 <div class="note bad" role="alert" data-refused={problem.code}>
   <h2>{title}</h2>
@@ -26,7 +27,7 @@
   {#if problem.seats?.length}<p><Exact text={problem.seats.map((seat) => seat.label).join(' · ')} /></p>{/if}
   {#if plainDetail(problem)}{@render errors()}
   {:else if problem.detail && problem.status && (namesField || (!problem.reason && !isTitleEnough) || problem.errors?.length)}
-    <details class="small"><summary>{tell('refused.details')}</summary><div lang="en">{#if problem.errors?.length}{@render errors()}{:else}<p>{problem.detail}</p>{/if}</div></details>
+    <details class="small" open={isOnlyExplanation}><summary>{tell('refused.details')}</summary><div lang="en">{#if problem.errors?.length}{@render errors()}{:else}<p>{problem.detail}</p>{/if}</div></details>
   {/if}
   {#if retry}<button class="button small" type="button" onclick={retry}>{say('retry')}</button>{/if}
   {#if problem.request_id && problem.status >= 500}<p class="small dim">{say('request', { id: problem.request_id })}</p>{/if}

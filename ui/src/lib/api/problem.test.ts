@@ -25,7 +25,7 @@ test('a reason is told with its values as soon as the refusal arrives', async ()
   expect(told(problem)).toBe('One of the entries is too long. Please use at most 2,000 characters.');
 });
 
-test('the server’s sentence is only for staff who read English, and never a parser’s', async () => {
+test('the server’s sentence is only for staff who read English', async () => {
   for (const problem of [await received({ reason: 'too-long' }), await received({ reason: 'of-a-later-version' })]) {
     await loadWords('en');
     expect([told(problem), toldStaff(problem)]).toEqual([expect.stringMatching(/^That didn’t work/), 'in English']);
@@ -33,6 +33,14 @@ test('the server’s sentence is only for staff who read English, and never a pa
     await loadWords('de');
     expect(toldStaff(problem)).toMatch(/^Das hat nicht geklappt/);
   }
+});
+
+test('staff are told what is wrong with a field of a malformed request, but not with its syntax', async () => {
+  await loadWords('en');
+  const malformed = (pointer: string, detail: string) => toldStaff({ code: 'malformed-request', status: 400, detail: `body ${pointer}: ${detail}`, errors: [{ pointer, detail }] });
+  expect(malformed('/url', 'use https://')).toBe('url: use https://');
+  expect(malformed('/areas/0/max_uses', 'expected a number at line 1 column 9')).toBe('areas 1 max uses: expected a number');
+  expect(malformed('', 'trailing characters at line 1 column 9')).toMatch(/^That didn’t work/);
 });
 
 test('staff and single pages can have their own words for a reason', async () => {

@@ -83,8 +83,17 @@ export function toldInParts(problem: Problem): [title: string, more: string | un
   return [title, more];
 }
 
-/** The server's own sentence, if staff can read it as it is: their pages are in English, and no parser wrote it. */
-export const plainDetail = ({ code, detail }: Problem): string | undefined => (code !== 'malformed-request' && (language() === 'en' || !STAFF_LANGUAGES.includes(language())) ? detail : undefined);
+const fieldName = (pointer = '') => pointer.replace(/[#/_]+/g, ' ').replace(/\b\d+\b/g, (index) => String(Number(index) + 1)).trim();
+/** What is wrong with each field, in English. Where that is in the JSON means nothing to somebody who filled in a form. */
+export const fieldErrors = ({ errors = [] }: Problem): string[] =>
+  errors.map(({ pointer, detail }) => [fieldName(pointer), detail?.replace(/ at line \d+ column \d+$/, '')].filter(Boolean).join(': '));
+
+/** The server's own sentence, if staff's pages are in English. Of a malformed request, only what it says about a field is for them. */
+export function plainDetail(problem: Problem): string | undefined {
+  if (language() !== 'en' && STAFF_LANGUAGES.includes(language())) return undefined;
+  if (problem.code !== 'malformed-request') return problem.detail;
+  return problem.errors?.[0]?.pointer ? fieldErrors(problem)[0] : undefined;
+}
 
 /** What staff are told. Without a reason, the server's sentence says more than the code does. */
 export const toldStaff = (problem: Problem): string => ofReason(problem, '#staff') ?? plainDetail(problem) ?? told(problem);
