@@ -10,12 +10,14 @@
     name: string;
     /** Whether the column only decides who is imported. */
     isFilter?: boolean;
+    /** Replaces the usual heading. */
+    question?: string;
     choices: Choice[];
     values: Value[];
     onanswer: (values: Value[], answer: string) => void;
     hint?: Snippet<[Value]>;
   };
-  let { name, isFilter, choices, values, onanswer, hint }: Props = $props();
+  let { name, isFilter, question, choices, values, onanswer, hint }: Props = $props();
   const open = $derived(values.filter(({ answer }) => answer === undefined));
   const SHOWN_MAX = 500;
   const grouped = $derived(values.find(({ texts }) => texts)?.texts);
@@ -24,7 +26,7 @@
 </script>
 
 <fieldset class="stack" data-values={name}>
-  <legend><h3>{t(isFilter ? 'lists.status' : 'lists.values', { column: name })}</h3></legend>
+  <legend><h3>{question ?? t(isFilter ? 'lists.status' : 'lists.values', { column: name })}</h3></legend>
   <div class="fields">
     {#each values as value (value.key)}
       <label class="field">

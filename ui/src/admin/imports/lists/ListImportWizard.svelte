@@ -61,11 +61,12 @@
 
   const has = (wanted: string) => columns.some(({ meaning }) => meaning === wanted);
   const mappings = $derived(mappingsOf(kind, { lines, header, columns, answers }));
+  const asksNames = $derived(!kind.mayLackNames && lacksNames(columns));
   const asksTarget = $derived(!!targets && targets.length > 1 && !has('target'));
   const rows = $derived(rowsIn(kind, { lines, header, columns, mappings, first, target }));
   const isOpen = $derived(
     columns.some((column) => column.asks) ||
-      (lacksNames(columns) && names !== 'none') ||
+      (asksNames && names !== 'none') ||
       asks?.(rows, has) ||
       openValues(mappings).length > 0 ||
       (asksTarget && !target) ||
@@ -103,7 +104,7 @@
 <div class="stack">
   <ImportFileSteps {list} {work} template={kind.template} {asksFirst} onchange={forget} onsubmit={() => start(true)}>
     <!-- It stays after the first answer, because first and last names may have a column each. -->
-    {#if names || lacksNames(columns)}
+    {#if names || asksNames}
       <NameColumnQuestion
         {columns}
         bind:hasNone={() => names === 'none', (hasNone) => (names = hasNone ? 'none' : undefined)}
@@ -114,6 +115,7 @@
       <ImportValueFields
         name={nameOf(column)}
         isFilter={!kind.fields[column.meaning]}
+        question={kind.fields[column.meaning] ? undefined : words.filter?.(nameOf(column))}
         {choices}
         values={[...values.values()]}
         onanswer={answer}

@@ -53,7 +53,7 @@ export abstract class Run<R extends Row> {
 
   async send(): Promise<void> {
     while (!this.isDone) {
-      const batch = this.#nextBatch();
+      const batch = this.nextBatch();
       const answers = await this.#once.send((headers) => this.request(batch, headers));
       const [refused, joined, changed] = [[...this.refused], [...this.joined], [...this.changed]];
       for (const [at, row] of batch.entries()) {
@@ -69,7 +69,7 @@ export abstract class Run<R extends Row> {
     }
   }
 
-  #nextBatch(): R[] {
+  protected nextBatch(): R[] {
     const most = BATCH[this.mode.preview ? 'preview' : 'import'];
     const next = this.rows.slice(this.sent, this.sent + most + 1);
     let chars = 0;

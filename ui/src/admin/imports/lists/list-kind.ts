@@ -37,6 +37,8 @@ export type Kind<R extends Row = Row, T extends Run<R> = Run<R>> = {
   fields: Record<string, Field>;
   /** A list with consents is about anybody. Other lists are about people who may have left. */
   hasConsents?: boolean;
+  /** Its lines need no names, so the page does not ask which column has them. */
+  mayLackNames?: boolean;
   /** Its English headings are those of the export. None of its headings needs a question. */
   template: Template;
   /** Corrects the guesses by what the columns hold. */
@@ -47,6 +49,8 @@ export type Kind<R extends Row = Row, T extends Run<R> = Run<R>> = {
     /** The label of the fields in a column's menu. */
     menu?: string;
     nothing: string;
+    /** The question about a column that decides what is imported, if the list is not about people. */
+    filter?: (column: string) => string;
     outcomes: Partial<Record<Outcome, string>>;
     /** What happens to somebody whose outcome is `completed`. */
     changed: string;

@@ -22,6 +22,9 @@ export type Reading = {
   target?: string;
 };
 
+/** A code such as SUM-2026 is no total. */
+const isTotal = (text = '') => TOTAL.test(squeezed(text)) && !/^[\w-]+\d$/.test(text);
+
 export function rowsIn<R extends Row>(kind: Pick<Kind<R>, 'fields' | 'rowsOf'>, reading: Reading): R[] {
   const { lines, header, columns, mappings, first } = reading;
   const own = columns.filter(({ meaning }) => meaning in kind.fields);
@@ -29,16 +32,17 @@ export function rowsIn<R extends Row>(kind: Pick<Kind<R>, 'fields' | 'rowsOf'>, 
   const people = new Map(peopleIn(lines, header, others as CustomerColumn[]).map((person) => [person.line, person]));
   const details = detailsOf(() => [], { main: '', others: [] });
 
-  return lines.flatMap(({ line, cells }) => {
+  return lines.flatMap(({ line, cells, hidden, struck }) => {
     const textOf = ({ at, heading }: Column) => (cells[at] === heading ? '' : cleaned(cells[at] ?? ''));
     const known = people.get(line);
     // A seat or a card without a name is reported, unlike a title or a total.
-    if (!known && (line <= header || !own.some(textOf) || TOTAL.test(squeezed(cells.find(Boolean) ?? '')))) return [];
+    if (!known && (line <= header || !own.some(textOf) || isTotal(cells.find(Boolean)))) return [];
     const answers = mappings.map((mapping) => answerFor(mapping, textOf(mapping.column)) ?? LEAVE_OUT);
     const cell = (field: string) =>
       answers[mappings.findIndex(({ column }) => column.meaning === field)] ??
       own.flatMap((column) => (column.meaning === field && textOf(column)) || []).join(', ');
-    const person = known ?? { line, details, consents: [], overruled: [], refused: 'name' };
+    const fault = hidden || struck ? 'hidden' : 'name';
+    const person = known ?? { line, details, consents: [], overruled: [], refused: fault };
     const refused = answers.includes(LEAVE_OUT) && person.refused !== 'heading' ? 'left_out' : person.refused;
     return kind.rowsOf({ person: { ...person, refused, target: cell('target') || reading.target }, cell, first });
   });
