@@ -74,4 +74,13 @@ export const TEMPLATES = {
     },
     examples: [`Friends,${ADA},F-0457,2031-12-31,en`],
   },
+  gifts: {
+    name: 'gift-vouchers.csv',
+    headings: {
+      en: 'Code,State,Currency,Balance,Note,Name,Email,Phone,Postal address,Customer number',
+      de: `Code,Status,Währung,Guthaben,Notiz,${PERSON.de}`,
+      tr: `Kod,Durum,Para birimi,Bakiye,Not,${PERSON.tr}`,
+    },
+    examples: ['7K4M-92XD-PQ3T,active,,35.50,Raffle prize,,,,,', `,active,,12.00,Cancelled concert,${ADA}`],
+  },
 } satisfies Record<string, Template>;
