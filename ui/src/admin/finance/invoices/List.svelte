@@ -45,7 +45,7 @@
 {#if list.items?.length || filter.q || filter.state}
   <div class="card">
     <InvoiceFilterForm {filter} />
-    <table class="list-table cards">
+    <table class="list-table cards stacked">
       <thead>
         <tr>
           <th scope="col">{word('invoices.number')}</th><th scope="col">{word('invoices.buyer')}</th><th scope="col">{word('invoices.issued')}</th><th scope="col">{word('invoices.due')}</th>

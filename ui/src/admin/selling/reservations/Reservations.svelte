@@ -104,6 +104,6 @@
 
 <style>
   .about { font-weight: 400; overflow-wrap: anywhere; }
-  @media (min-width: 73.76em) { tbody th { inline-size: 26%; } tbody th + td { inline-size: 22%; } .acts { flex-wrap: wrap; justify-content: end; } }
+  @media (min-width: 73.76em) { tbody th { inline-size: 32%; } tbody th + td { inline-size: 22%; } .acts { flex-wrap: wrap; justify-content: end; } }
   .more { margin-block-start: var(--s4); }
 </style>
