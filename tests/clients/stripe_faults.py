@@ -200,7 +200,10 @@ def restore_forgets_a_sale(shop):
         shop.fake.create_refund({"payment_intent": intent_of(shop, by_hand), "amount": 2 * PRICE, "metadata": {}})
         refunds = len(shop.fake.refunds)
     wait_for(shop, kept["id"], "partly_refunded")
-    wait_for(shop, by_hand["id"], "refunded")
+    # A refund in Stripe's Dashboard names no tickets, so it is booked as a chargeback.
+    booked = wait_for_dispute(shop, by_hand, "lost")
+    shown = booked["state"], booked["disputes"][0]["reason"], booked["balance"]["charged_back"]["amount"]
+    expect(("paid", "dashboard_refund", 2 * PRICE), shown, "the order that was refunded in the Dashboard")
     until("the lost sales", lambda: {sale["id"] for sale in shop.all("/api/v1/lost-sales?")} == {lost["id"], unwanted["id"]})
     for order, decision, state in ((lost, "restore", "partly_refunded"), (unwanted, "refund", "refunded")):
         shop.ask("POST", f"/api/v1/lost-sales/{order['id']}/decision", {"decision": decision})
@@ -328,6 +331,8 @@ def going_live(shop):
     expect(422, save(), "an account that refuses sessions")
     own.refusing = None
     expect((200, ["expired"]), (save(), [session["status"] for session in own.sessions.values()]), "an account that works")
+    # Without webhooks, each later payment would wait up to 20 s for Usher to ask about it.
+    shop.connect(own)
     shop.switch_to(own)
     expect({"own_account": True}, shop.ask("GET", "/api/v1/payment-alerts"), "alerts about the earlier account")
 
@@ -377,7 +382,7 @@ if __name__ == "__main__":
         ):
             check(shop)
             print("ok", check.__name__, flush=True)
-    # The account that has gone live above sends no webhooks, and these need them.
+    # The node above has lost sales already, and its clock is hours ahead.
     with one_node(100) as shop:
         for check in (restore_forgets_disputes, restore_forgets_failed_refunds, restore_forgets_exchanges):
             check(shop)
