@@ -1,7 +1,7 @@
 <!-- The pictures of an event: chosen or dropped, put in order, described, and how pages crop them. The first one is its poster. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { type Problem, problemOf, told } from '$lib/api/problem';
+  import { type Problem, problemOf, toldStaff } from '$lib/api/problem';
   import FocusOf from '$admin/catalogue/branding/FocusOf.svelte';
   import { IMAGES_PER_EVENT_MAX } from '$admin/kit/limits';
   import Both from './Both.svelte';
@@ -23,7 +23,7 @@
   let removed: { image: Picture; at: number } | undefined = $state.raw();
   /** Problems that the file itself is. */
   const OF_FILE = ['invalid-image', 'unsupported-media-type'];
-  const why = (problem: Problem) => (OF_FILE.includes(problem.code) ? word('event.images.kind') : told(problem));
+  const why = (problem: Problem) => (OF_FILE.includes(problem.code) ? word('event.images.kind') : toldStaff(problem));
   const nameOf = (at: number) => (at ? word('event.picture', { n: at + 1 }) : word('event.poster'));
 
   async function upload(files: File[]): Promise<void> {

@@ -1,7 +1,7 @@
 <!-- Invites people by e-mail, one or many with the same role. Addresses that were refused stay in the field, with the reason. -->
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
-  import { problemOf, told } from '$lib/api/problem';
+  import { problemOf, toldStaff } from '$lib/api/problem';
   import { store, stored, visit } from '$lib/api/storage';
   import { list } from '$lib/i18n/format';
   import { organization } from '$admin/shared/session/session.svelte';
@@ -41,7 +41,7 @@
       let why = here.get(email.toLowerCase());
       if (!why) {
         const asked = client.POST('/api/v1/organizations/{organization}/invitations', { params: { path: { organization: organization() ?? '' } }, body: { email, role } });
-        why = await given(asked).then(note, (error) => told(problemOf(error)));
+        why = await given(asked).then(note, (error) => toldStaff(problemOf(error)));
       }
       if (why) refused = [...refused, { email, why }];
       else sent = [...sent, email];
