@@ -85,6 +85,7 @@ const FILES = {
   'going-live.mjs': 'goingLive',
   'moving.mjs': 'moving',
   'lists.mjs': 'lists',
+  'gift-voucher-import.mjs': 'giftVoucherImport',
   'season.mjs': 'season',
   'organiser.mjs': 'organiser',
   'door.mjs': 'door',

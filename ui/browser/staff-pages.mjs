@@ -66,7 +66,7 @@ function allAddresses({
     ...[`door/${showtime}`, `vouchers/${voucher}`, `gifts/${gift}`, `till/${till}`, `till/${closedTill}`],
     ...[`venues/${venue}`, `month/${new Date().toISOString().slice(0, 7)}`, 'apps/new', 'webhooks/new'],
     'post/posted',
-    ...['customers', 'subscribers', 'members'].map((list) => `move-in/${list}`),
+    ...['customers', 'subscribers', 'members', 'gifts'].map((list) => `move-in/${list}`),
     ...['subscriptions/new', `subscriptions/${subscription}`, `subscription/${subscription}?view=list`],
     ...['renewal', 'waitlist', 'import', 'next', 'swaps'].map((view) => `subscription/${subscription}?view=${view}`),
     ...[`desk/${subscription}`, `order/${seasonOrder}`, `extras/${extra}`, `order/${linesOrder}`],

@@ -28,5 +28,7 @@ export const TICKET_TYPES_MAX = 20;
 export const VENUE_NOTE_CHARS_MAX = 1_000;
 export const VISITS_MAX = 10_000;
 export const VOUCHERS_PER_COMMAND_MAX = 1_000;
+export const VOUCHER_CODE_CHARS_MAX = 32;
+export const VOUCHER_CODE_CHARS_MIN = 3;
 export const VOUCHER_USES_MAX = 1_000_000;
 export const WISHES_MAX = 5;

@@ -32,7 +32,7 @@
   }
 </script>
 
-<Head title={tell('nav.gifts')}>{#if may('manage')}<a class="button" href="/admin/gifts/shop">{word('gifts.shop')}</a>{/if}{#if may('sell')}<Sell isMain />{/if}</Head>
+<Head title={tell('nav.gifts')}>{#if may('manage')}<a class="button" href="/admin/move-in/gifts">{word('gifts.import')}</a><a class="button" href="/admin/gifts/shop">{word('gifts.shop')}</a>{/if}{#if may('sell')}<Sell isMain />{/if}</Head>
 <form class="above" role="search" onsubmit={find}>
   <label class="field"><span>{word('gifts.code')}</span><input type="search" autocomplete="off" autocapitalize="characters" spellcheck="false" maxlength="64" bind:value={search} /></label>
   <button class="button">{word('gifts.find')}</button>

@@ -9,6 +9,7 @@
     customers: () => import('$admin/imports/customers/CustomerImportPage.svelte'),
     subscribers: () => import('./MoveInSubscribersPage.svelte'),
     members: () => import('$admin/subscriptions/member-import/MemberImportPage.svelte'),
+    gifts: () => import('$admin/imports/gift-vouchers/GiftImportPage.svelte'),
   };
   const load = $derived(Object.entries(LISTS).find(([name]) => name === id)?.[1]);
 </script>

@@ -22,7 +22,7 @@
         <li class="slip stack" data-step={step}>
           <div class="row">
             <h2>{at + 1}. {t(`lists.${step}`)}</h2>
-            {#if n}<span class="tag ok">{t(`lists.${step}.count`, { n })}</span>{/if}
+            {#if n && step !== 'gifts'}<span class="tag ok">{t(`lists.${step}.count`, { n })}</span>{/if}
           </div>
           <p>{t(`lists.${step}.more`)}</p>
           <p class="row">

@@ -5,7 +5,7 @@ import { everybody } from '$admin/subscriptions/renewal/renewal-figures';
 import { readRenewal } from '$admin/subscriptions/renewal/renewal';
 import { readWithoutPasses } from '$admin/shared/subscriptions/subscription';
 
-export const STEPS = ['customers', 'tickets', 'subscribers', 'members'] as const;
+export const STEPS = ['customers', 'tickets', 'subscribers', 'members', 'gifts'] as const;
 export type Step = (typeof STEPS)[number];
 /** A step is `blocked` while there is no subscription or scheme to import into. `untold` customers lack their new tickets. */
 export type Progress = Record<Step, { n: number; blocked?: boolean }> & { untold: number };
@@ -31,6 +31,7 @@ export async function readProgress(organization: string): Promise<Progress> {
     tickets: { n: tickets },
     subscribers: { n: seats, blocked: !running.length },
     members: { n: members, blocked: !schemes.length },
+    gifts: { n: 0 },
     untold,
   };
 }
