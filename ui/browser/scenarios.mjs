@@ -86,6 +86,7 @@ const FILES = {
   'moving.mjs': 'moving',
   'moving-again.mjs': 'movingAgain',
   'lists.mjs': 'lists',
+  'gift-voucher-import.mjs': 'giftVoucherImport',
   'season.mjs': 'season',
   'organiser.mjs': 'organiser',
   'door.mjs': 'door',
