@@ -9,7 +9,7 @@ mod groups;
 mod patching;
 
 /// The workspace's crates, each with the workspace crates that it may import.
-const CRATES: [(&str, &[&str]); 25] = [
+const CRATES: [(&str, &[&str]); 26] = [
     ("booking", &["containers"]),
     ("booking/containers", &[]),
     ("storage", &[]),

@@ -83,7 +83,7 @@ impl TemplateError {
 /// The variables available to templates for an occasion.
 pub fn variable_names(occasion: Occasion) -> impl Iterator<Item = &'static str> {
     let more: &'static [&'static str] = match occasion {
-        Occasion::Tickets => &["order", "total", "renewed", "entrance", "travel", "access"],
+        Occasion::Tickets => &["order", "total", "renewed", "imported", "entrance", "travel", "access"],
         Occasion::Reminder => &["doors", "entrance", "travel", "access"],
         Occasion::SaleOpens => &["opens"],
         Occasion::Refund => &["order", "amount", "reason", "cash", "late"],

@@ -80,10 +80,9 @@ pub fn payment_label(key: &RowKey, locale: Locale) -> &'static str {
 
 pub fn posting_label(state: &State, kind: PostingKind, locale: Locale) -> &'static str {
     let labels = locale.labels();
-    let only_adds = |order| state.order(order)?.exchange_behind(kind).filter(|exchange| exchange.tickets.is_empty());
     match kind {
         PostingKind::Sale(_) => labels.sale,
-        PostingKind::Exchange(order, _) if only_adds(order).is_some() => labels.sale,
+        PostingKind::Exchange(..) if state.only_adds_tickets(kind) => labels.sale,
         PostingKind::Exchange(..) => labels.exchange,
         PostingKind::Surplus(_) => labels.payment_without_tickets,
         PostingKind::Refund(..) => labels.refund,

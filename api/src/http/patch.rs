@@ -13,14 +13,14 @@ use crate::http::write_request::{WriteRequest, parse, parse_value};
 pub(crate) fn merge<T: Serialize + DeserializeOwned>(request: &WriteRequest, current: &T) -> Result<T, Problem> {
     request.must_be_json()?;
     let patch: Map<String, Value> = parse(&request.body)?;
-    patched(current, Value::Object(patch))
+    patched(current, &Value::Object(patch))
 }
 
-pub fn patched<T: Serialize + DeserializeOwned>(current: &T, patch: Value) -> Result<T, Problem> {
+pub fn patched<T: Serialize + DeserializeOwned>(current: &T, patch: &Value) -> Result<T, Problem> {
     let mut cleared = Vec::new();
-    collect_cleared(&patch, "", &mut cleared);
+    collect_cleared(patch, "", &mut cleared);
     let mut merged = serde_json::to_value(current).map_err(|_| Kind::Internal.problem())?;
-    json_patch::merge(&mut merged, &patch);
+    json_patch::merge(&mut merged, patch);
     let required = |pointer: &str| Problem::malformed("body", pointer, "this member is required, so it cannot be null");
     parse_value(merged).map_err(|(pointer, detail)| {
         let missing = detail.strip_prefix("missing field `").and_then(|rest| rest.split('`').next());

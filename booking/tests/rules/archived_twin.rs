@@ -10,6 +10,7 @@ use booking::finance::books::months::{Month, MonthPeriod};
 use booking::finance::books::report::{GroupBy, ReportSpec};
 use booking::ids::{MessageId, OrderId, ShowtimeId};
 use booking::operations::archive::{ArchiveKey, ArchiveSegment, ArchiveStore, ArchivedOrder, BlockAddress, Unreadable};
+use booking::selling::orders::{Order, OrderStep};
 use booking::{Applied, Command, Loader, Payload, Position, Proposal, Record, RecordKey, Rejection, Request, State};
 
 use super::SHOP;
@@ -125,7 +126,12 @@ pub(crate) fn compare(state: &State, at: Position, proposal: &Proposal) {
     }
     let mut plain = state.clone();
     send_messages(&mut plain, at);
-    let ids: Vec<_> = plain.orders_of(SHOP, OrderId::ALL).map(|order| order.id).collect();
+    // An erasure also cleans the recorded replies about orders that retention has anonymized. They last a day, and the
+    // leader archives an order two weeks after its last change.
+    let is_erasure = matches!(command, Command::EraseBuyer(_) | Command::EraseCustomer(_) | Command::DeleteUser(_));
+    let is_anonymized = |order: &Order| order.history.iter().any(|(.., step)| *step == OrderStep::BuyerErased);
+    let archivable = plain.orders_of(SHOP, OrderId::ALL).filter(|order| !(is_erasure && is_anonymized(order)));
+    let ids: Vec<_> = archivable.map(|order| order.id).collect();
     let mut twin = plain.clone();
     // Every proposal purges a few old records, so both get the same number.
     archive(&mut plain, at, &[]);

@@ -252,6 +252,7 @@ impl Oracle {
                 | Reply::Webhook(_)
                 | Reply::Customer(_)
                 | Reply::ImportedCustomers(_)
+                | Reply::ImportedGifts(_)
                 | Reply::Package(_)
                 | Reply::Extra(_)
                 | Reply::Fund(_)

@@ -57,7 +57,7 @@ impl OrderContext<'_> {
     }
 
     /// Adds the bank details, the amount to pay and the QR code.
-    fn with_bank_details(&self, mut content: EmailContent, transfer: BankTransfer) -> EmailContent {
+    pub(super) fn with_bank_details(&self, mut content: EmailContent, transfer: BankTransfer) -> EmailContent {
         let amount = self.format_money(transfer.amount.amount);
         let lines = [
             (self.texts.bank_details.account_holder, &transfer.holder),

@@ -6,7 +6,7 @@ use booking::catalogue::prices::reductions::Reason;
 use booking::catalogue::prices::terms::CapReason;
 use booking::messages::Message;
 use booking::selling::orders::lines;
-use booking::selling::orders::{Order, Ticket};
+use booking::selling::orders::{Order, Payment, Ticket};
 use documents::receipt;
 use documents::receipt::{EXCHANGE_FEE, PRICE_DIFFERENCE, Receipt, TIER_FEES};
 use documents::ticket::Printable;
@@ -14,6 +14,7 @@ use translations::fill;
 
 use super::{EmailContent, OrderContext};
 use crate::Links;
+use crate::bank_transfer::BankTransfer;
 use crate::refund_amounts::written_at_ms;
 
 /// The most QR codes in one e-mail. Nobody scrolls through more at the door, so larger orders get only the PDF.
@@ -51,8 +52,24 @@ impl OrderContext<'_> {
         self.selected_tickets(message, |_| true).map(|content| {
             let mut content = self.with_season_tickets(content);
             content.cards.extend(self.line_cards());
-            content
+            content.variables.push(("imported", matches!(self.order.payment, Payment::Imported(_)).into()));
+            self.with_imported_debt(content)
         })
+    }
+
+    /// No invoice of ours has told the buyer what they owe, or how to pay it.
+    fn with_imported_debt(&self, mut content: EmailContent) -> EmailContent {
+        let unpaid = self.state.still_to_pay(&self.order);
+        if self.order.imported_debt.is_none() || unpaid <= 0 {
+            return content;
+        }
+        let debt = fill(self.texts.refund.still_to_pay, &[("amount", &self.format_money(unpaid))]);
+        content.tickets.note = format!("{debt} {}", content.tickets.note);
+        match BankTransfer::for_order(self.state, &self.order) {
+            // The door would scan a code for a banking app too.
+            Some(transfer) => self.with_bank_details(content, BankTransfer { qr: None, ..transfer }),
+            None => content,
+        }
     }
 
     /// The selected tickets that are valid, with the receipt of the whole order.

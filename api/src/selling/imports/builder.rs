@@ -38,6 +38,7 @@ pub(super) enum LineIssue {
     OneCode,
     OwesMore,
     OwesChanged,
+    BuyerChanged,
 }
 
 impl LineIssue {
@@ -61,13 +62,14 @@ impl LineIssue {
             Self::Owes => "owes",
             Self::OwesMore => "owes_more",
             Self::OwesChanged => "owes_changed",
+            Self::BuyerChanged => "buyer_changed",
         }
     }
 
     /// Whether the ticket is imported despite this issue. Without an e-mail address or a code of its own, it has
     /// still been sold.
     pub(super) fn is_warning(self) -> bool {
-        matches!(self, Self::Address | Self::OneCode | Self::OwesMore | Self::OwesChanged)
+        matches!(self, Self::Address | Self::OneCode | Self::OwesMore | Self::OwesChanged | Self::BuyerChanged)
     }
 
     /// The value in the line that the finding is about.
@@ -80,7 +82,7 @@ impl LineIssue {
             Self::Quantity => line.quantity().to_string(),
             Self::Currency => line.currency.clone().unwrap_or_default(),
             Self::Price => line.price.trim().to_owned(),
-            Self::Buyer => line.name.trim().to_owned(),
+            Self::Buyer | Self::BuyerChanged => line.name.trim().to_owned(),
             Self::Address => line.email.trim().to_owned(),
         }
     }

@@ -52,7 +52,7 @@ pub(super) fn assign(state: &State, import: &mut Import, lines: &[LineBody]) {
         let Some((_, first, first_line)) = tickets.first() else { continue };
         let new = || tickets.iter().filter(|(_, source, _)| source.is_new);
         let earlier: BTreeSet<_> = sources.iter().filter_map(|source| source.earlier).collect();
-        let earlier_debt: i64 = earlier.iter().map(|id| state.imported_debt(*id)).sum();
+        let earlier_debt: i64 = earlier.iter().filter_map(|id| *state.order(*id)?.imported_debt).sum();
         let whole = whole_amounts(&tickets).next();
         if new().next().is_none() {
             let owed = whole.unwrap_or_else(|| owed_by_line(tickets.iter()));

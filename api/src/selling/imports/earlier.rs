@@ -62,6 +62,12 @@ impl Identity {
         !number.is_empty()
     }
 
+    /// Whether the two have different e-mail addresses or names.
+    fn contradicts(&self, other: &Self) -> bool {
+        let mut details = self.buyer.iter().zip(&other.buyer).skip(1);
+        details.any(|(own, other)| !own.is_empty() && !other.is_empty() && own != other)
+    }
+
     /// Whether a ticket in the same place is this one beyond doubt.
     fn is(&self, other: &Self) -> bool {
         let given = self.buyer.iter().zip(&other.buyer).filter(|(own, other)| !own.is_empty() && !other.is_empty());
@@ -302,6 +308,7 @@ pub(super) fn recognise(state: &State, import: &mut Import, lines: &[LineBody]) 
     matching.by_clues(&mut listed);
     let completions = completions(state, &import.command.orders, &listed, &earlier);
     *import.command.completions = (!completions.is_empty()).then_some(completions);
+    let mut reported = BTreeSet::new();
     let tickets = import.command.orders.iter_mut().flat_map(|order| &mut order.tickets);
     for ((ticket, source), one) in tickets.zip(import.sources.iter_mut().flatten()).zip(&listed) {
         match one.verdict {
@@ -310,6 +317,10 @@ pub(super) fn recognise(state: &State, import: &mut Import, lines: &[LineBody]) 
                 let Some(old) = earlier.get(at) else { continue };
                 ticket.code = old.identity.hash;
                 source.earlier = Some(old.order.id);
+                let is_first = reported.insert(old.order.id);
+                if is_first && one.identity.contradicts(&old.identity) {
+                    import.findings.push((one.line, LineIssue::BuyerChanged));
+                }
             }
             Verdict::Maybe(at) => {
                 import.findings.push((one.line, LineIssue::MaybeKnown));

@@ -26,7 +26,8 @@ struct FindingJson {
     /// `buyer` (invalid name, number or total), `quantity` (zero), `one_seat` (several tickets for one seat),
     /// `currency` (not the showtime's), `maybe_known` (it may be the imported ticket in `says`: answer with `is_new`),
     /// `owes` (unreadable, or the order's lines disagree), `address` (no usable e-mail address), `one_code` (several
-    /// tickets with one code), `owes_more` (than the tickets cost) or `owes_changed` (since the order was imported).
+    /// tickets with one code), `owes_more` (than the tickets cost), `owes_changed` or `buyer_changed` (an order that was
+    /// imported before says otherwise, and stays as it is).
     why: &'static str,
     /// The value in the line that the finding is about.
     says: String,

@@ -122,12 +122,23 @@ pub(super) fn provider_name<'a>(app: &'a App, order: &Order) -> &'a str {
     if order.payee.is_some() { STRIPE } else { app.payment_method() }
 }
 
-pub(super) fn exchange_payments<'a>(
+/// `state` may be missing for an order that was paid online and has not changed since.
+pub(super) fn all_payments<'a>(
     app: &'a App,
-    state: &State,
-    order: &Order,
+    state: Option<&State>,
+    order: &'a Order,
+    provider: &'a str,
     viewer: OrderViewer,
 ) -> Vec<PaymentJson<'a>> {
+    let mut payments = first_payments(order, provider, viewer);
+    payments.extend(state.into_iter().flat_map(|state| exchange_payments(app, state, order, viewer)));
+    if let Some(state) = state.filter(|_| viewer == OrderViewer::Staff) {
+        add_provider_details(state, order, &mut payments);
+    }
+    payments
+}
+
+fn exchange_payments<'a>(app: &'a App, state: &State, order: &Order, viewer: OrderViewer) -> Vec<PaymentJson<'a>> {
     if order.exchanges().is_empty() {
         return Vec::new();
     }
@@ -145,7 +156,7 @@ pub(super) fn exchange_payments<'a>(
 }
 
 /// Adds what is needed to compare the payments with the provider's ledger.
-pub(super) fn add_provider_details(state: &State, order: &Order, payments: &mut [PaymentJson<'_>]) {
+fn add_provider_details(state: &State, order: &Order, payments: &mut [PaymentJson<'_>]) {
     for paid in state.provider_payments(order) {
         if let Some(json) = payments.iter_mut().find(|json| json.id == Some(paid.online.id)) {
             let refunded = state.refunded_by_provider(order, paid.order.id);
@@ -155,12 +166,7 @@ pub(super) fn add_provider_details(state: &State, order: &Order, payments: &mut 
     }
 }
 
-pub(super) fn first_payments<'a>(
-    state: Option<&State>,
-    order: &'a Order,
-    method: &'a str,
-    viewer: OrderViewer,
-) -> Vec<PaymentJson<'a>> {
+fn first_payments<'a>(order: &'a Order, method: &'a str, viewer: OrderViewer) -> Vec<PaymentJson<'a>> {
     let amount = MoneyJson::new(order.first_total(), order.total.currency);
     let immediate = |method, kind| PaymentJson::captured(method, kind, amount);
     match &order.payment {
@@ -168,7 +174,7 @@ pub(super) fn first_payments<'a>(
         Payment::Comp => return vec![immediate("box_office", Some(KindJson::Comp))],
         Payment::Free => return vec![immediate(FREE, None)],
         Payment::Imported(number) => {
-            let debt = state.map_or(0, |state| state.imported_debt(order.id));
+            let debt = order.imported_debt.unwrap_or(0);
             let money = |amount| MoneyJson::new(amount, order.total.currency);
             let paid = PaymentJson::captured("imported", None, money(order.first_total() - debt));
             let owed = (debt > 0).then(|| PaymentJson::captured("box_office", Some(KindJson::Invoice), money(debt)));

@@ -20,7 +20,7 @@ use super::balance::BalanceJson;
 use super::exchanges::{self, ExchangeJson, ExchangePaymentJson};
 use super::history::{StepJson, is_for_buyers, step};
 use super::lines::{AdditionJson, LineJson, RefundedLineJson};
-use super::payments::{PaymentJson, add_provider_details, exchange_payments, first_payments, usual_payout};
+use super::payments::{PaymentJson, all_payments, usual_payout};
 use super::remote::{self, CreditedJson, GiftJson};
 use super::status::{NextSteps, OrderStatusJson};
 use super::waiver::WaiverJson;
@@ -173,7 +173,8 @@ pub(crate) struct OrderJson<'a> {
     /// The number that gets text messages about the order. At an address that a household shares, buyers see only its
     /// last digits, and no `buyer.phone`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    text_messages_to: Option<String>,
+    #[schema(value_type = Option<String>)]
+    text_messages_to: Option<Box<str>>,
     /// Present if that number has replied STOP, and so gets none.
     #[serde(skip_serializing_if = "Option::is_none")]
     text_messages_stopped: Option<bool>,
@@ -439,9 +440,8 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     let account = account_of(&state, order.id).map(|account| (account.mode, account.reference.clone()));
     let updated_at = Time(state.updated_at_ms(order));
     let hides_phone = !staff && has_phone_at_shared_address(&state, order);
-    let text_messages_to = text_messages_to(&state, order, viewer).map(String::from);
-    let phone = state.sms_phone(ContactId::Order(order.id));
-    let is_stopped = phone.is_some_and(|number| state.has_stopped_texts(order.organization, number));
+    let text_messages_to = text_messages_to(&state, order, viewer);
+    let is_stopped = has_stopped_texts(&state, order);
     let exchange_payment = exchanges::payment(app, &state, order);
     let lines = LineJson::of_order(app, &state, order, viewer);
     let receipt = receipt(&state, order, showtimes);
@@ -455,13 +455,9 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     let state = (staff || !is_plain(order)).then(read_state);
     let name = |by| state.as_ref().filter(|_| staff).and_then(|state| actor_name(state, by));
     let unless_zero = |amount| (amount != 0).then(|| MoneyJson::new(amount, order.total.currency));
-    let provider = if account.is_some() { STRIPE } else { app.payment_method() };
-    let mut payments = first_payments(state.as_deref(), order, provider, viewer);
-    payments.extend(state.iter().flat_map(|state| exchange_payments(app, state, order, viewer)));
     let for_staff = state.as_deref().filter(|_| staff);
-    if let Some(state) = for_staff {
-        add_provider_details(state, order, &mut payments);
-    }
+    let provider = if account.is_some() { STRIPE } else { app.payment_method() };
+    let payments = all_payments(app, state.as_deref(), order, provider, viewer);
     let campaign = order.campaign.as_ref().filter(|_| staff);
     let history = order.history.iter().filter(|(.., order_step)| staff || is_for_buyers(order_step));
     let json = OrderJson {
@@ -525,6 +521,12 @@ pub(crate) fn text_messages_to(state: &State, order: &Order, viewer: OrderViewer
     let last_digits = || format!("…{}", number.get(number.len().saturating_sub(3)..).unwrap_or_default());
     let is_hidden = viewer != OrderViewer::Staff && has_phone_at_shared_address(state, order);
     Some(if is_hidden { last_digits().into() } else { number.into() })
+}
+
+fn has_stopped_texts(state: &State, order: &Order) -> bool {
+    state
+        .sms_phone(ContactId::Order(order.id))
+        .is_some_and(|number| state.has_stopped_texts(order.organization, number))
 }
 
 fn to_return(state: &State, order: &Order, viewer: OrderViewer) -> i64 {

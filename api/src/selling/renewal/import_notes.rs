@@ -102,7 +102,7 @@ impl<'a> Notes<'a> {
             |name: &str| name.split(' ').filter(|word| !word.ends_with('.')).collect::<Vec<_>>().join(" ");
         let plain = without_titles(name);
         if name.is_empty() && email.is_empty() {
-            return self.replaces_unnamed && self.state.is_replaceable(order, ticket);
+            return self.replaces_unnamed && order.is_replaceable(ticket);
         }
         row.details.emails.iter().any(|own| own.eq_ignore_ascii_case(email))
             || (!name.is_empty() && row.details.has_name(name))
@@ -112,7 +112,7 @@ impl<'a> Notes<'a> {
     /// The row's own single tickets. `None` if one of them cannot be replaced.
     pub(super) fn to_replace(&self, row: &ImportedSubscriber) -> Option<Box<[TicketId]>> {
         let own = self.singles_of(row).iter().filter(|one| self.is_own(row, one));
-        own.map(|one| self.state.is_replaceable(one.order, one.ticket).then_some(one.ticket.id)).collect()
+        own.map(|one| one.order.is_replaceable(one.ticket).then_some(one.ticket.id)).collect()
     }
 
     fn seats_of(&self, customer: CustomerId) -> impl Iterator<Item = &SeasonSeat> {

@@ -95,6 +95,15 @@ async fn a_corrected_name_seat_or_date_is_asked_about_and_never_left_out() {
 }
 
 #[tokio::test]
+async fn a_corrected_name_on_a_known_ticket_is_pointed_out() {
+    let house = ImportFixture::start().await;
+    let line = house.ticket(2, "A1", "1-1", "C1");
+    house.counts(std::slice::from_ref(&line)).await;
+    let report = house.import(&json!({}), &[with(line, &json!({"name": "Ada Lowe"}))]).await.expect(200);
+    assert_eq!(json!([report["known"], findings(&report)]), json!([1, [[2, "buyer_changed"]]]));
+}
+
+#[tokio::test]
 async fn a_returning_customers_next_order_is_new_without_a_question() {
     let house = ImportFixture::start().await;
     for (order, place) in [("A1", "1-1"), ("A2", "1-2")] {

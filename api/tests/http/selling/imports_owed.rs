@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::imports::{ImportFixture, findings, with};
 use super::memberships::create_friends;
 use super::packages::{Season, call, get};
+use crate::finance::bank_credits::upload;
 use crate::support::{Fixture, Node, id};
 
 fn euros(amount: i64) -> Value {
@@ -55,6 +56,28 @@ async fn an_unpaid_order_arrives_as_a_debt_that_can_be_paid_or_reduced_by_a_refu
     lines[3]["owes"] = json!("0");
     let again = house.import(&json!({}), &lines).await.expect(200);
     assert_eq!(json!([again["owed"], findings(&again)]), json!([[euros(4_250)], [[5, "owes_changed"]]]));
+}
+
+#[tokio::test]
+async fn the_new_tickets_say_what_is_owed_and_a_transfer_pays_it() {
+    let house = ImportFixture::start().await;
+    let node = &house.node;
+    let account = json!({"offered": true, "holder": "House", "iban": "DE89370400440532013000", "bic": "",
+        "currency": "EUR", "days": 7, "grace_days": 3, "share": 50});
+    call(node, "PUT", "bank-account", &account).await.expect(200);
+    house.import(&json!({}), &[with(house.ticket(2, "A1", "1-1", "C1"), &json!({"owes": "15"}))]).await.expect(200);
+    let order = get(node, "orders").await["items"][0].take();
+    let send = format!("organizations/{}/imports/tickets", order["organization"].as_str().unwrap());
+    call(node, "POST", &send, &Value::Null).await.expect(200);
+    let reference = get(node, &format!("orders/{}", id(&order))).await["transfer"]["reference"].take();
+    let reference = reference.as_str().unwrap();
+    let text = get(node, "mails?to=ada@example.org").await["items"][0]["text"].as_str().unwrap().replace('\n', " ");
+    for words in ["a new ticket system", "You still have €15.00 to pay", reference] {
+        assert!(text.contains(words), "{words} in {text}");
+    }
+    let statement = format!("Date;Payer;Description;Amount\n2024-03-21;Ada;{reference};15.00\n");
+    assert_eq!(upload(node, &node.key, "/bank-statements?outgoing=none", statement).await.expect(200)["paid"], 1);
+    assert_eq!(get(node, &format!("orders/{}", id(&order))).await.get("unpaid"), None);
 }
 
 #[tokio::test]

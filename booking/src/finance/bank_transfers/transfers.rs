@@ -56,6 +56,7 @@ impl Order {
     /// The number in the order's payment reference; `None` unless the order is paid by transfer or on invoice.
     pub fn transfer_code(&self) -> Option<u64> {
         let is_on_invoice = matches!(&self.payment, Payment::Desk(paid) if paid.is_on_invoice())
+            || self.imported_debt.is_some()
             || self.exchanges().iter().any(|exchange| exchange.paid.is_on_invoice());
         (self.transfer().is_some() || is_on_invoice).then_some(code(self.id))
     }

@@ -160,7 +160,7 @@ fn post_receipt(state: &mut State, cx: &mut Context, order: &Order, till: Option
         Payment::Desk(paid) => (paid.tenders.clone(), paid.rounding),
         Payment::Comp | Payment::Free => (Box::default(), 0),
         Payment::Cash | Payment::Online(_) => (Tender::only(method(&order.payment), received), 0),
-        Payment::Imported(_) => (state.imported_tenders(order), 0),
+        Payment::Imported(_) => (order.imported_tenders(), 0),
         Payment::Remote(remote) => (remote_tenders(order, &remote.gifts), 0),
     };
     // The sale is attributed to the actor who placed the order, even if the provider reported the payment.
@@ -238,6 +238,12 @@ fn post_payout(state: &mut State, cx: &mut Context, order: &Order, refund: &Refu
 }
 
 impl State {
+    /// Whether a posting is an exchange without old tickets, which staff know as a sale.
+    pub fn only_adds_tickets(&self, kind: PostingKind) -> bool {
+        let exchange = kind.order().and_then(|id| self.order(id)?.exchange_behind(kind));
+        exchange.is_some_and(|exchange| exchange.tickets.is_empty()) && self.follows(rules_version::ADDED_TICKETS)
+    }
+
     /// The first log index at which the ledger covers all orders; `None` until the backfill has finished.
     pub fn ledger_complete_since(&self) -> Option<u64> {
         self.books

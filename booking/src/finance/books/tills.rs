@@ -446,8 +446,8 @@ pub(crate) fn count(state: &mut State, cx: &mut Context, posting: &Posting, sign
         }
 
         PostingKind::Sale(_) => (Goods::of(state, posting.kind), true, 0),
+        PostingKind::Exchange(..) => (Goods::of(state, posting.kind), state.only_adds_tickets(posting.kind), 0),
         PostingKind::Refund(..)
-        | PostingKind::Exchange(..)
         | PostingKind::Surplus(_)
         | PostingKind::PayoutFailed(..)
         | PostingKind::MethodChanged(_)

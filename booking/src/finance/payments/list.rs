@@ -32,12 +32,12 @@ impl<'a> ProviderPayment<'a> {
     }
 }
 
-fn first_tenders(state: &State, order: &Order) -> Box<[Tender]> {
+fn first_tenders(order: &Order) -> Box<[Tender]> {
     let captured = Tender::only(Method::Online, order.online().map_or(0, OnlinePayment::captured));
     match &order.payment {
         _ if !order.was_paid() => captured,
         Payment::Cash => Tender::only(Method::Cash, order.first_total()),
-        Payment::Imported(_) => state.imported_tenders(order),
+        Payment::Imported(_) => order.imported_tenders(),
         Payment::Desk(paid) => paid.tenders.clone(),
         Payment::Comp | Payment::Free | Payment::Online(_) | Payment::Remote(_) => {
             let transferred = Tender::only(Method::Transfer, order.transfer().map_or(0, |_| order.due().amount));
@@ -53,8 +53,7 @@ impl State {
             let provider = paid.filter(|_| tender.method == Method::Online).and_then(ProviderPayment::of);
             OrderPayment { tender, exchange, provider }
         };
-        let mut all: Vec<_> =
-            first_tenders(self, order).into_iter().map(|one| payment(one, None, Some(order))).collect();
+        let mut all: Vec<_> = first_tenders(order).into_iter().map(|one| payment(one, None, Some(order))).collect();
         for exchange in order.exchanges() {
             let paid = exchange.exchange_order.and_then(|id| Some(&**self.order(id)?));
             all.extend(exchange.paid.tenders.iter().map(|tender| payment(tender.clone(), Some(exchange), paid)));

@@ -11,15 +11,15 @@ use crate::selling::orders::tickets::derive_id;
 use crate::selling::orders::{Order, Payment, Ticket, change};
 use crate::state::{Context, State};
 
-impl State {
+impl Order {
     /// Whether a ticket is still as another system has sold it, and was paid there.
-    pub fn is_replaceable(&self, order: &Order, ticket: &Ticket) -> bool {
-        matches!(order.payment, Payment::Imported(_))
-            && self.imported_debt(order.id) == 0
-            && order.season_seats().is_empty()
-            && order.exchanges().is_empty()
-            && order.stored_lines().is_empty()
-            && order.refunds.len() < limits::REFUNDS_PER_ORDER_MAX
+    pub fn is_replaceable(&self, ticket: &Ticket) -> bool {
+        matches!(self.payment, Payment::Imported(_))
+            && self.imported_debt.is_none()
+            && self.season_seats().is_empty()
+            && self.exchanges().is_empty()
+            && self.stored_lines().is_empty()
+            && self.refunds.len() < limits::REFUNDS_PER_ORDER_MAX
             && ticket.is_valid()
             && ticket.holder.is_none()
     }
@@ -35,11 +35,8 @@ pub(crate) fn replace(
         let order = state.order_of_ticket(*id);
         let order =
             order.filter(|order| order.organization == organization).cloned().ok_or(Conflict::NothingToRefund)?;
-        let tickets = [order
-            .ticket(*id)
-            .filter(|one| state.is_replaceable(&order, one))
-            .cloned()
-            .ok_or(Conflict::NothingToRefund)?];
+        let tickets =
+            [order.ticket(*id).filter(|one| order.is_replaceable(one)).cloned().ok_or(Conflict::NothingToRefund)?];
         let id = RefundId(derive_id(cx.now_ms, cx.at, cx.refunds_created));
         cx.refunds_created += 1;
         let refund =

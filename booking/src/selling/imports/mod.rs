@@ -45,8 +45,6 @@ pub struct Imported {
     pub codes: Box<[u128]>,
     /// Whether the new tickets were sent, or skipped because there was nothing to send or no address.
     pub notified: bool,
-    /// What the buyer still owed when the order was imported, in minor units.
-    pub unpaid: Added<i64, 13>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -195,14 +193,14 @@ fn create_order(
         pickup: Added(None),
         link: Added(None),
         voided_test: Added(None),
+        imported_debt: Added(old.unpaid.map(|unpaid| unpaid.min(total.amount)).filter(|unpaid| *unpaid > 0)),
     };
     let codes = codes(&order, by_showtime);
-    let unpaid = old.unpaid.map(|unpaid| unpaid.min(total.amount)).filter(|unpaid| *unpaid > 0);
-    store(state, cx, order, codes, unpaid);
+    store(state, cx, order, codes);
 }
 
-fn store(state: &mut State, cx: &mut Context, order: Order, codes: Box<[u128]>, unpaid: Option<i64>) -> Arc<Order> {
-    let imported = Imported { organization: order.organization, codes, notified: false, unpaid: Added(unpaid) };
+fn store(state: &mut State, cx: &mut Context, order: Order, codes: Box<[u128]>) -> Arc<Order> {
+    let imported = Imported { organization: order.organization, codes, notified: false };
     state.imports.all.insert(&mut cx.journal, order.id, Arc::new(imported));
     let order = orders::insert(state, cx, order);
     cx.changes.push(Change::OrderPaid(order.id));
@@ -212,7 +210,7 @@ fn store(state: &mut State, cx: &mut Context, order: Order, codes: Box<[u128]>, 
 /// Stores a paid order whose tickets had no codes of their own in the other system. No scan has their stand-ins.
 pub(crate) fn store_without_codes(state: &mut State, cx: &mut Context, order: Order) -> Arc<Order> {
     let codes = order.tickets.iter().map(|ticket| digest::hash(ticket.id)).collect();
-    store(state, cx, order, codes, None)
+    store(state, cx, order, codes)
 }
 
 /// The old codes, rearranged to be parallel to `order.tickets`. The two sequences differ because issuing groups the
@@ -291,6 +289,16 @@ fn has_tickets_to_send(state: &State, order: &Order) -> bool {
         && order.parts.iter().any(|part| is_upcoming(part.showtime))
 }
 
+impl Order {
+    /// How an imported order was paid. What was still owed counts as sold on invoice.
+    pub(crate) fn imported_tenders(&self) -> Box<[Tender]> {
+        let debt = self.imported_debt.unwrap_or(0);
+        [Tender::only(Method::Elsewhere, self.first_total() - debt), Tender::only(Method::Invoice, debt)]
+            .concat()
+            .into()
+    }
+}
+
 impl State {
     /// The ticket that an old code belongs to. The code is valid only for the ticket's first generation.
     pub fn ticket_of_old_code(&self, organization: OrganizationId, code: u128) -> Option<TicketId> {
@@ -301,19 +309,6 @@ impl State {
     /// The hashes of an order's old codes, parallel to its tickets. Empty if the order was not imported.
     pub fn old_codes(&self, order: OrderId) -> &[u128] {
         self.imports.all.get(&order).map_or(&[], |imported| &imported.codes)
-    }
-
-    /// What the buyer of an order still owed when it was imported, in minor units.
-    pub fn imported_debt(&self, order: OrderId) -> i64 {
-        self.imports.all.get(&order).and_then(|imported| *imported.unpaid).unwrap_or(0)
-    }
-
-    /// How an imported order was paid. What was still owed counts as sold on invoice.
-    pub fn imported_tenders(&self, order: &Order) -> Box<[Tender]> {
-        let debt = self.imported_debt(order.id);
-        [Tender::only(Method::Elsewhere, order.first_total() - debt), Tender::only(Method::Invoice, debt)]
-            .concat()
-            .into()
     }
 
     /// Whether an order was imported and its buyer has not been sent the new tickets yet.

@@ -159,6 +159,7 @@ impl OrderDraft<'_> {
             campaign: Added(None),
             link: Added(None),
             voided_test: Added(None),
+            imported_debt: Added(None),
         }
     }
 }

@@ -285,6 +285,8 @@ pub struct Order {
     pub link: Added<link::OrderLink, 12>,
     /// Present if it was bought in test mode, and has been voided and taken out of the ledger.
     pub voided_test: Added<(), 13>,
+    /// What the buyer still owed when the order was imported, in minor units.
+    pub imported_debt: Added<i64, 13>,
 }
 
 impl Order {

@@ -1,6 +1,7 @@
 //! Every grouping of a report, the months and the journal's lines give the same figures.
 
 use booking::finance::books::double_entry::Account;
+use booking::finance::books::ledger::PostingKind;
 use booking::finance::books::month_report::MonthFigures;
 use booking::finance::books::months::Month;
 use booking::finance::books::report::{Figures, GroupBy, Section};
@@ -52,7 +53,16 @@ impl BoxOffice {
         let donated = lines.iter().filter(|line| line.account == Account::Donations).map(|line| -line.amount);
         let money = payments.unwrap_or_default();
         let received = money.flows.iter().map(|flow| flow.received - flow.paid_out).sum::<i64>() + money.chargebacks;
-        let debts = money.change.refunds + money.change.gifts - money.change.invoices;
+        let brought_along = postings.iter().filter(|(_, posting)| posting.correction.is_none()).map(|(_, posting)| {
+            let gift =
+                if let PostingKind::GiftImported(id) = posting.kind { state.gift(id).unwrap().amount } else { 0 };
+            gift - if let PostingKind::Sale(id) = posting.kind {
+                state.order(id).unwrap().imported_debt.unwrap_or(0)
+            } else {
+                0
+            }
+        });
+        let debts = money.change.refunds + money.change.gifts - money.change.invoices - brought_along.sum::<i64>();
         let explained = total.takings() - total.imported + total.donations - money.losses + money.rounding + debts;
         views.extend([
             ("the months' takings", of_months(MonthFigures::takings), total.takings()),

@@ -97,7 +97,7 @@ impl EditBody {
             None => showtime.details.clone(),
         };
         let has_prices = ["price_tiers", "fees", "taxes"].iter().any(|name| self.patch.contains_key(*name));
-        let body = patch::patched(&ShowtimeBody::from_details(state, &current, true), self.patch.into())?;
+        let body = patch::patched(&ShowtimeBody::from_details(state, &current, true), &self.patch.into())?;
         let mut details = body.into_update(state, &current)?;
         if !has_prices {
             details.prices = current.prices;

@@ -29,7 +29,7 @@ fn two() -> u8 {
 #[test]
 fn required_fields_cannot_be_null_and_errors_point_into_the_patch() {
     let room = || Room { name: "Hall".into(), note: "old".into(), doors: 3, floor: Some(Floor { level: 1 }) };
-    let cleared = patched(&room(), json!({"note": null, "doors": null, "floor": null})).unwrap();
+    let cleared = patched(&room(), &json!({"note": null, "doors": null, "floor": null})).unwrap();
     assert_eq!(cleared, Room { note: String::new(), doors: two(), floor: None, ..room() });
     for (patch, pointer) in [
         (json!({"name": null}), "/name"),
@@ -38,7 +38,7 @@ fn required_fields_cannot_be_null_and_errors_point_into_the_patch() {
         (json!({"floor": {"level": 1.5}}), "/floor/level"),
         (json!({"colour": 1}), "/colour"),
     ] {
-        let problem = patched(&room(), patch.clone()).unwrap_err();
+        let problem = patched(&room(), &patch).unwrap_err();
         let error = &problem.field("errors").unwrap()[0];
         assert_eq!(error["pointer"], pointer, "{patch}: {error}");
         assert!(!error["detail"].as_str().unwrap().contains("column"), "{error}");
@@ -54,6 +54,6 @@ fn merge_patch_follows_the_rfc() {
         (json!({"a": [1, 2]}), json!({"a": [3]}), json!({"a": [3]})),
         (json!({"a": 1}), json!({"a": {"b": null, "c": 1}}), json!({"a": {"c": 1}})),
     ] {
-        assert_eq!(patched(&before, patch).unwrap(), after);
+        assert_eq!(patched(&before, &patch).unwrap(), after);
     }
 }
