@@ -178,6 +178,25 @@ export const deskEntries = (demo) => ({
     assert.deepEqual(page.complaints, []);
   },
 
+  'desk: details typed for a membership outlast picking the name, and reach the record': async () => {
+    const { call, member } = await smallHouse(demo, 'Friends Yard');
+    await call('POST', '/membership-schemes', { name: 'Friends', price: euros(40), vat_rate: 0 });
+    const { id } = await call('POST', '/customers', { name: 'Helga Stein' });
+    const page = await clerk(demo, '/admin/desk', await member('box_office'));
+    await button(page, 'Sell a membership').click();
+    await page.getByLabel('Join', { exact: true }).check();
+    await field(page, 'E-mail').fill('helga@example.org');
+    await field(page, 'Phone').fill('0664 123456');
+    await field(page, 'Name').fill('hel');
+    await page.getByRole('option', { name: 'Helga Stein' }).click();
+    await shows(page.locator('[data-chosen] a'), 'Helga Stein');
+    assert.equal(await field(page, 'Phone').inputValue(), '0664 123456');
+    const { buyer } = await created(page, '/orders', () => button(page, 'Sell for €40.00').click());
+    const { emails, phone } = await call('GET', `/customers/${id}?consistency=linearizable`);
+    assert.deepEqual([buyer.email, emails, phone], ['helga@example.org', ['helga@example.org'], '0664 123456']);
+    assert.deepEqual(page.complaints, []);
+  },
+
   'desk: added tickets are held while the clerk types, and go back the way that they were paid': async () => {
     const house = await smallHouse(demo, 'Late Row');
     const order = await house.sell(['adult', 'adult'], 'card');

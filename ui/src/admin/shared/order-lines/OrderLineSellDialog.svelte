@@ -8,8 +8,18 @@
   import Exact from '$lib/components/Exact.svelte';
   import { Work } from '$lib/components/work.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
-  import { buyerOf, callerFor, getsRecord, recognised, renamed, setContact } from '$admin/shared/customers/caller';
-  import type { Customer } from '$admin/shared/customers/customer';
+  import {
+    additionsTo,
+    buyerOf,
+    type Caller,
+    callerFor,
+    getsRecord,
+    meant,
+    renamed,
+    setContact,
+    suggested,
+  } from '$admin/shared/customers/caller';
+  import { type Customer, type Details, pathOf, readCustomer } from '$admin/shared/customers/customer';
   import ChosenCustomerCard from '$admin/shared/customers/ChosenCustomerCard.svelte';
   import CustomerNameField from '$admin/shared/customers/CustomerNameField.svelte';
   import CustomerMatchPicker from '$admin/shared/customers/CustomerMatchPicker.svelte';
@@ -38,6 +48,7 @@
   let donor = $state(untrack(() => callerFor(customer, language())));
   let badges = $state.raw(untrack(() => customer?.memberships));
   const kind = $derived(addsTo ? 'extra' : offer.schemes ? 'membership' : offer.hasGift ? 'gift_voucher' : 'donation');
+  const asksContact = $derived(!addsTo && kind !== 'gift_voucher' && !customer);
   const TITLES = {
     extra: 'sell.later',
     donation: 'sell.donation',
@@ -63,15 +74,21 @@
   const isReady = $derived(!isEmpty && !wrong.length && !obstacle && !payment.missing);
   onMount(focusFirstField);
 
-  function pick(one?: Customer): void {
-    [donor, badges] = [recognised(donor, one), one?.memberships];
+  function pick(who: Caller, one?: Customer): void {
+    [donor, badges] = [who, one?.memberships];
     work.problem = undefined;
   }
   function sellToOther(): void {
     donor.isOtherPerson = true;
     if (isReady) void work.do(sell);
   }
+  /** The server leaves a picked customer's record as it is. This comes first, so that their e-mails have an address. */
+  async function completeRecord(id: string): Promise<void> {
+    const body = additionsTo(await readCustomer(id), donor) as Details;
+    if (Object.keys(body).length) await given(client.PATCH('/api/v1/customers/{customer}', { ...pathOf(id), body }));
+  }
   async function sell(): Promise<void> {
+    if (donor.customer && asksContact) await completeRecord(donor.customer);
     const body: Schemas['OrderBody'] = {
       holds: [],
       adds_to: addsTo,
@@ -96,14 +113,19 @@
 >
   <OrderLineFields offer={{ ...offer, badges }} {wrong} bind:typed />
   {#if donor.customer && kind === 'membership'}
-    <ChosenCustomerCard id={donor.customer} onremove={customer ? undefined : () => pick()} />
-  {:else if !addsTo && kind !== 'gift_voucher'}
+    <ChosenCustomerCard
+      id={donor.customer}
+      onremove={customer ? undefined : () => pick(callerFor(undefined, donor.language))}
+    />
+  {:else if asksContact}
     <CustomerNameField
       label={t('form.name')}
       required={isJoining}
       bind:value={() => donor.name, (text) => (donor = renamed(donor, text))}
-      onpick={pick}
+      onpick={(one) => pick(suggested(donor, one), one)}
     />
+  {/if}
+  {#if asksContact}
     <label class="field">
       <span>{t('form.email')} <span class="dim">{t('optional')}</span></span>
       <input
@@ -137,7 +159,12 @@
     <p class="small"><TillNote {till} {payment} currency={offer.currency} /></p>
   {/if}
   {#if work.problem?.reason === 'name-differs'}
-    <CustomerMatchPicker problem={work.problem} caller={donor} onpick={pick} onother={sellToOther} />
+    <CustomerMatchPicker
+      problem={work.problem}
+      caller={donor}
+      onpick={(one) => pick(meant(donor, one), one)}
+      onother={sellToOther}
+    />
   {:else if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>
 
