@@ -197,6 +197,18 @@ export const deskEntries = (demo) => ({
     assert.deepEqual(page.complaints, []);
   },
 
+  'desk: seats are held while the clerk looks for another performance': async () => {
+    const house = await smallHouse(demo, 'List Lane');
+    await house.call('PATCH', `/showtimes/${house.showtime}`, { hold_ttl_seconds: 30, max_extensions: 0 });
+    const page = await clerk(demo, `/admin/desk/${house.showtime}`, await house.member('box_office'));
+    await hold(page, 2);
+    await button(page, 'Add a performance').click();
+    await page.getByRole('searchbox').fill('House');
+    await page.getByText(/0:1\d/).waitFor();
+    await page.getByText(/0:2\d/).waitFor();
+    assert.deepEqual([await held(house), page.complaints], [2, []]);
+  },
+
   'desk: added tickets are held while the clerk types, and go back the way that they were paid': async () => {
     const house = await smallHouse(demo, 'Late Row');
     const order = await house.sell(['adult', 'adult'], 'card');

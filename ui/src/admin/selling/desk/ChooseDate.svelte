@@ -24,7 +24,7 @@
   import { forCustomer } from './customer';
   import { nextDates } from './dates';
   import Items from './SaleShowtimeList.svelte';
-  import { linesWith, saleItems, timeLeft } from '$admin/shared/desk/sale-items.svelte';
+  import { extendIfAttended, linesWith, saleItems, timeLeft } from '$admin/shared/desk/sale-items.svelte';
   import { may } from '$admin/shared/session/session.svelte';
   import { word } from 'texts:admin-desk';
 
@@ -35,6 +35,9 @@
   let search: HTMLElement | undefined = $state();
   const customer = $derived(new URLSearchParams(here.query).get('customer'));
   const left = $derived(now() ? timeLeft(saleItems()) : undefined);
+  $effect(() => {
+    if (left) extendIfAttended(saleItems());
+  });
   let subscriptions: Subscription[] = $state.raw([]);
   const matching = $derived(subscriptions.filter(({ name }) => has(name, title)));
   // The performances wait for this, so that no row moves from under the pointer. They are sold even if it fails.

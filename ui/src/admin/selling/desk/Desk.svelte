@@ -2,12 +2,14 @@
 <script lang="ts">
   import ChooseDate from './ChooseDate.svelte';
   import DeskFor from './DeskFor.svelte';
-  import { leaveSale } from '$admin/shared/desk/sale-items.svelte';
+  import { onActivity } from '$admin/shared/desk/hold-time';
+  import { leaveSale, setAttended } from '$admin/shared/desk/sale-items.svelte';
   import { hasStoredSale, restoreSale } from './reload';
 
   let { id }: { id: string } = $props();
   let isRestoring = $state(hasStoredSale());
   void restoreSale().finally(() => (isRestoring = false));
+  $effect(() => onActivity(() => setAttended(true)));
   $effect(() => () => {
     if (!location.pathname.startsWith('/admin/desk')) leaveSale();
   });

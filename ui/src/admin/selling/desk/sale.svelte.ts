@@ -7,7 +7,6 @@ import { problemOf } from '$lib/api/problem';
 import { language } from '$lib/i18n/words.svelte';
 import { buyerOf, type Caller, callerOf, getsRecord, hasDetails, typedContact, unknownCaller } from '$admin/shared/customers/caller';
 import { updateRecord } from '$admin/customers/records/record-updates.svelte';
-import { onActivity } from '$admin/shared/desk/hold-time';
 import { Latest } from '$admin/kit/latest';
 import { bodyOf, joinedIn, type Obstacle, obstacleOf, type WantedLine } from '$admin/shared/order-lines/wanted-lines';
 import { boxOfficePayment } from '$admin/shared/tenders/box-office-payment';
@@ -21,7 +20,7 @@ import { spacesFor } from './companions';
 import { isOnNow } from './dates';
 import { type Alternative, chosenAt } from './finding';
 import { orderOf, samePlaces } from './holds';
-import { dropItem, endsSoon, extendItems, keepBuyer, keepItem, linesWith, openDesk, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from '$admin/shared/desk/sale-items.svelte';
+import { dropItem, extendIfAttended, extendItems, keepBuyer, keepItem, linesWith, openDesk, type SaleItem, saleItem, saleItems, setAttended, skew, type Terms, timeLeft, wholeSale } from '$admin/shared/desk/sale-items.svelte';
 import type { Sold } from './last-sale';
 import { SaleMember } from './member.svelte';
 import { SaleQuestions } from './questions.svelte';
@@ -65,8 +64,6 @@ export class Sale extends Choice {
   #once = new Once();
   #releasing: Promise<unknown> = Promise.resolve();
   #gone = false;
-  /** Whether the clerk has touched the page since the holds got their time. */
-  #isAttended = false;
 
   constructor(desk: Desk) {
     super(desk);
@@ -90,11 +87,9 @@ export class Sale extends Choice {
       }
       if (saleItems().length) Object.assign(this.payment, wholeSale.payment);
       const clock = setInterval(() => this.#tick(), TICK_MS);
-      const stopWatching = onActivity(() => (this.#isAttended = true));
       openDesk.release = () => this.#release();
       return () => {
         clearInterval(clock);
-        stopWatching();
         this.#gone = true;
         if (!this.busy) this.#leave();
       };
@@ -245,7 +240,7 @@ export class Sale extends Choice {
       });
       // The time in the answer to a change may be that of an earlier attempt.
       if (!held) skew.learn(hold.now ?? new Date(now()).toISOString());
-      if (!held && !this.others.length) this.#isAttended = false;
+      if (!held && !this.others.length) setAttended(false);
       this.member.notePriced(hold, who);
       this.#take({ ...hold, token: hold.token ?? held?.token ?? null });
       this.saved = !!this.reservation;
@@ -517,10 +512,7 @@ export class Sale extends Choice {
 
   async #tick(): Promise<void> {
     this.left = timeLeft(this.items);
-    if (this.#isAttended && !this.busy && this.items.some(endsSoon)) {
-      this.#isAttended = false;
-      void extendItems(this.items);
-    }
+    if (!this.busy) extendIfAttended(this.items);
     // A reservation may have been extended elsewhere: the server decides when it is sold.
     const lapsed = this.items.find((item) => timeLeft([item]) === 0);
     if (!lapsed || this.busy) return;

@@ -94,8 +94,17 @@ export function timeLeft(all: SaleItem[]): number | undefined {
   return times.length ? Math.min(...times) : undefined;
 }
 
-export const endsSoon = (item: SaleItem): boolean =>
-  isNearEnd(timeLeft([item]) ?? Infinity, item.showtime.hold_ttl_seconds);
+/** Whether the clerk has touched the desk since the holds got their time. */
+let isAttended = false;
+export const setAttended = (is: boolean): void => void (isAttended = is);
+
+/** Extends all holds if one is near its end, unless the clerk seems to have gone. */
+export function extendIfAttended(all: SaleItem[]): void {
+  const endsSoon = (item: SaleItem) => isNearEnd(timeLeft([item]) ?? Infinity, item.showtime.hold_ttl_seconds);
+  if (!isAttended || !all.some(endsSoon)) return;
+  isAttended = false;
+  void extendItems(all);
+}
 
 /** Gives the clerk the full time again. A hold that cannot be extended keeps its deadline. */
 export async function extendItems(all: SaleItem[]): Promise<void> {
