@@ -209,6 +209,35 @@ export const deskEntries = (demo) => ({
     assert.deepEqual([await held(house), page.complaints], [2, []]);
   },
 
+  'desk: the estimate for changed tickets leaves out waived fees': async () => {
+    const { call, showtime, owner, addPerformance } = await smallHouse(demo, 'Waiver Walk');
+    const fees = [
+      { name: 'System', amount: euros(1), per: 'ticket' },
+      { name: 'Handling', amount: euros(2), per: 'order' },
+    ];
+    await call('PATCH', `/showtimes/${showtime}`, { fees });
+    const later = await addPerformance({ starts_at: '2099-02-01T19:00:00Z', fees });
+    const page = await clerk(demo, `/admin/desk/${showtime}`, owner);
+    const total = page.locator('[data-total]');
+    async function expectTotal(quantity, amount) {
+      await page.locator('[data-cell]').first().fill(quantity);
+      await shows(total, amount);
+      await page.keyboard.press('Enter');
+      await focused(page, '.given input');
+      await shows(total, amount);
+    }
+    await hold(page, 1);
+    await page.getByText('Free places and waived fees').click();
+    await page.locator('.pay details').getByRole('checkbox').check();
+    await expectTotal('2', '€90.00');
+    await page.locator('.pay details').getByRole('spinbutton').fill('1');
+    await expectTotal('4', '€135.00');
+    await page.locator('.pay details').getByRole('spinbutton').fill('0');
+    await button(page, 'Add a performance').click();
+    await page.locator(`[data-date=${later}] a`).click();
+    await expectTotal('1', '€225.00');
+  },
+
   'desk: added tickets are held while the clerk types, and go back the way that they were paid': async () => {
     const house = await smallHouse(demo, 'Late Row');
     const order = await house.sell(['adult', 'adult'], 'card');

@@ -35,6 +35,8 @@ export class MemberPrices {
   constructor(
     private readonly showtime: Showtime,
     private readonly memberships: Entitlement[],
+    /** Staff can waive the fees for anybody. */
+    private readonly waivesFees = false,
   ) {}
 
   /** Each type at the price of a ticket that is bought by itself. */
@@ -92,7 +94,7 @@ export class MemberPrices {
   #priced(type: TicketType, { usual, price, off = 0, tierFee, isGuest, type: details }: Unit): TicketType {
     if (!usual) return type;
     const { fees = [], taxes = [] } = this.showtime;
-    const isWaived = this.memberships.some((one) => one.waives_fees);
+    const isWaived = this.waivesFees || this.memberships.some((one) => one.waives_fees);
     const hasOwnFees = !isWaived && !isGuest && !details?.companion;
     const due = isWaived ? [] : fees.filter(({ per }) => hasOwnFees || per === 'order');
     const cost = (reckon: typeof alone) => ({

@@ -36,13 +36,16 @@
     const tickets = atSteps(sale.offers.flatMap((offer) => offer.types.map((type, n) => ({ offer, tier: { id: offer.tier }, type, quantity: sale.counts(offer)[n] ?? 0 }))), sale.held).filter(({ quantity }) => quantity);
     const lines = tickets.map(({ offer, type, quantity }) => ({ text: `${quantity} × ${offer.name}${type.id ? `, ${type.name}` : ''}`, amount: type.further.amount * quantity }));
     const once = estimate(tickets) - sumOf(lines.map((line) => line.amount));
-    const charged = sale.member.charged(sale.offers.map((offer) => ({ offer, counts: sale.counts(offer) })));
-    const saving = estimate(charged) - estimate(tickets);
+    const counted = sale.offers.map((offer) => ({ offer, counts: sale.counts(offer) }));
+    const waivesFees = !sale.ready && !!sale.waived?.fees;
+    const [withFees, charged] = [estimate(sale.member.charged(counted)), sale.member.charged(counted, waivesFees)];
+    const saving = withFees - estimate(tickets);
+    const otherFees = waivesFees ? sumOf(sale.others.flatMap(({ hold }) => hold.receipt.fees.map(({ amount }) => amount.amount))) : 0;
     // The other performances' totals have their own free places taken off already.
     const freePlaces = (sale.others.length ? sale.reservation?.waiver?.free_places : sale.terms.freePlaces) ?? 0;
     const dearest = charged.flatMap(({ type, quantity }) => Array<number>(quantity).fill(type.further.amount)).sort((a, b) => b - a);
     const free = -sumOf(dearest.slice(0, Math.max(0, freePlaces)));
-    return [...lines, ...[{ text: say('fee.once'), amount: once }, { text: say('reduction.membership'), amount: saving }, { text: say('reduction.free_places'), amount: free }].filter(({ amount }) => amount)];
+    return [...lines, ...[{ text: say('fee.once'), amount: once }, { text: say('reduction.membership'), amount: saving }, { text: say('reduction.no_fees'), amount: estimate(charged) - withFees - otherFees }, { text: say('reduction.free_places'), amount: free }].filter(({ amount }) => amount)];
   }
   const lines = $derived(sale.hold ? held(sale.hold) : wanted());
   const sum = $derived(sumOf(sale.others.map(({ hold }) => hold.total.amount)) + (sale.hold?.total.amount ?? sumOf(lines.map((line) => line.amount))));

@@ -53,13 +53,14 @@ export class SaleMember {
     return this.#read?.who === JSON.stringify(this.#who) ? this.#read.standing : NOTHING;
   }
   /** What so many of each offer's ticket types cost this customer. */
-  charged(wanted: { offer: Offer; counts: number[] }[]): Tickets[] {
+  charged(wanted: { offer: Offer; counts: number[] }[], waivesFees = false): Tickets[] {
     const lines = wanted.flatMap(({ offer, counts }) =>
       offer.types.map((type, n) => ({ tier: { id: offer.tier }, type, quantity: counts[n] ?? 0 })),
     );
     const tickets = atSteps(lines, this.sale.held);
     const benefits = withoutHold(this.standing.benefits, this.sale.held);
-    return benefits.length ? new MemberPrices(this.sale.priced, benefits).charged(tickets) : tickets;
+    if (!benefits.length && !waivesFees) return tickets;
+    return new MemberPrices(this.sale.priced, benefits, waivesFees).charged(tickets);
   }
   /** What the first ticket of a type costs this customer. */
   priceOf(offer: Offer, type: TicketType): TicketType {
