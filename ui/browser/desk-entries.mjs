@@ -52,6 +52,7 @@ export const deskEntries = (demo) => ({
       await field(within, 'Phone').fill(phone);
       await field(within, 'E-mail').fill(email);
       await agree(within, 'sms');
+      if (key === 'n') await inSight(page, 'details', '.got strong', '[data-held]');
       await page.keyboard.press('Enter');
       await focused(page, '[data-who]');
     }
@@ -324,7 +325,7 @@ export const deskEntries = (demo) => ({
     await inSight(page, 'fullest', ...payment, '[data-access]');
 
     await page.locator('[type=email]').fill('anna@web');
-    await inSight(page, 'fullest-address', ...payment, '[type=email]');
+    await inSight(page, 'fullest-address', ...payment, '[type=email]', '.got strong');
     await page.keyboard.press('Enter');
     await page.getByText('Das sieht nicht nach einer E-Mail-Adresse aus').waitFor();
     await inSight(page, 'fullest-refused', ...payment, '[data-refused]');

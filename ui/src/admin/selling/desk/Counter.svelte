@@ -58,6 +58,13 @@
   let last: Sold | undefined = $state.raw();
   let reserved: Schemas['Reservation'] | undefined = $state.raw();
   let lastHeight = $state(0);
+  let headHeight = $state(0);
+  $effect(() => {
+    const head = document.querySelector<HTMLElement>('main > .head');
+    const observer = new ResizeObserver(() => (headHeight = head?.offsetHeight ?? 0));
+    if (head) observer.observe(head);
+    return () => observer.disconnect();
+  });
   let asks: 'reserve' | 'printer' | 'over' | undefined = $state();
 
   const known = $derived(live.version > 0);
@@ -168,7 +175,7 @@
   {#if !sale.hasSubscription}<button class="button" type="button" disabled={(!sale.ready && !sale.tickets) || sale.isJoining} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.isAllReserved ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>{/if}{/if}
 </Head>
 
-<div class={['desk', { 'many-types': types > 3, 'no-letters': !letters.on }]} style:--last-height="{lastHeight}px" style:--types={types}>
+<div class={['desk', { 'many-types': types > 3, 'no-letters': !letters.on }]} style:--head-height="{headHeight}px" style:--last-height="{lastHeight}px" style:--types={types}>
   <form id="tickets" class="stack tickets" onsubmit={(e) => { e.preventDefault(); void find(); }}>
     <Step number={1} at={step} title={subscription?.pass ? word('desk.passes') : subscription ? subscriptions('subs.tickets') : word('desk.tickets')}>
       <button class="button quiet" type="button" onclick={askToStartOver}>
@@ -196,7 +203,7 @@
     <button hidden aria-label={word('desk.find')}></button>
   </form>
   <div class="stack seats"><Seats bind:this={seats} {sale} {live} {step} /></div>
-  <div class="pay"><Pay bind:this={pay} {sale} {step} {lastHeight} onreserve={reserve} onremoved={() => grid?.focus()} /></div>
+  <div class="pay"><Pay bind:this={pay} {sale} {step} {headHeight} {lastHeight} onreserve={reserve} onremoved={() => grid?.focus()} /></div>
   <div class="stack collect">{#if subscription}<Dates {dates} />{:else}<ToCollect bind:this={toCollect} showtime={showtime.id} current={sale.reservation?.hold.id} wanted={new URLSearchParams(here.query).get('collect')} oncollect={collect} />{/if}</div>
   <div class="last" bind:offsetHeight={lastHeight}>
     <RecordNotices onback={focusGrid} />

@@ -35,7 +35,7 @@
   import Waiver from './WaiverFields.svelte';
   import { word } from 'texts:admin-desk';
 
-  let { sale, step, lastHeight, onremoved, onreserve }: { sale: Sale; step: number; lastHeight: number; onremoved: () => void; onreserve: () => void } = $props();
+  let { sale, step, headHeight, lastHeight, onremoved, onreserve }: { sale: Sale; step: number; headHeight: number; lastHeight: number; onremoved: () => void; onreserve: () => void } = $props();
   const KEYS = { cash: 'C', register: 'C', card: 'K', gift: 'V', invoice: 'I', free: 'F' };
   let tenders: ReturnType<typeof Tenders> | undefined = $state();
   let name: ReturnType<typeof NameField> | undefined = $state();
@@ -48,13 +48,6 @@
   let nextHeight = $state(0);
   let billHeight = $state(0);
   let windowHeight = $state(innerHeight);
-  let headHeight = $state(0);
-  $effect(() => {
-    const head = document.querySelector<HTMLElement>('main > .head');
-    const observer = new ResizeObserver(() => (headHeight = head?.offsetHeight ?? 0));
-    if (head) observer.observe(head);
-    return () => observer.disconnect();
-  });
   /** What is left for the bill and the details while the payment and the button stay on the screen. */
   const room = $derived(windowHeight - headHeight - lastHeight - nextHeight - (sale.ready ? payingHeight : 0));
   const isRoomy = $derived(room >= TOTAL + DETAILS_MIN);
@@ -163,7 +156,7 @@
 </script>
 
 <svelte:window onresize={() => (windowHeight = innerHeight)} />
-<form class={['stack', { roomy: isRoomy }]} style:--head-height="{headHeight}px" style:--next-height="{nextHeight}px" style:--bill-height="{billHeight}px" style:--bill-shown="{billShown}px" style:--paying-height="{payingHeight}px" bind:offsetHeight={formHeight} onsubmit={(e) => { e.preventDefault(); void sell(letsInFirst); }}>
+<form class={['stack', { roomy: isRoomy }]} style:--next-height="{nextHeight}px" style:--bill-height="{billHeight}px" style:--bill-shown="{billShown}px" style:--paying-height="{payingHeight}px" bind:offsetHeight={formHeight} onsubmit={(e) => { e.preventDefault(); void sell(letsInFirst); }}>
   <Step number={3} at={step} title={word('desk.pay')}>
     <button class="button quiet" type="button" onclick={askName}>{word('desk.name')}<kbd aria-hidden="true">N</kbd></button>
   </Step>

@@ -72,6 +72,7 @@
   }
 </script>
 
+<div class="found">
 <Step number={2} at={step} title={word(house.count ? 'desk.seats' : 'desk.entry')}>
   {#if sale.left !== undefined}<span data-held><Filled text={word('desk.held')} time={minutes(sale.left)} /></span>{/if}
 </Step>
@@ -80,6 +81,7 @@
   {:else if sale.mine.size}
     <strong><Exact text={named(sale.mine)} /></strong>{#if toFind > 0}<span class="dim">{word('desk.more', { n: toFind })}</span>{/if}
   {:else}<span class="dim">{word(house.count ? (sale.desk.subscription ? 'desk.subscription.seats' : 'desk.seats.hint') : sale.desk.showtime.timed_entry ? 'desk.slots.hint' : 'desk.seats.none')}</span>{/if}
+</div>
 </div>
 {#if sale.desk.showtime.timed_entry}<Slots current={sale.desk.showtime} free={live.version ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/if}
 {#if house.count}
@@ -101,6 +103,10 @@
 {#if !sale.desk.subscription}<HouseSeats bind:this={houseSeats} {sale} />{/if}
 
 <style>
+  .found { display: grid; gap: var(--s3); }
+  @media (width > 50em) and (height >= 40em) {
+    :global(.desk:has(.pay :focus)) .found { position: sticky; inset-block-start: var(--head-height); z-index: 2; margin-block: calc(-1 * var(--s2)); padding-block: var(--s2); background: var(--ground); }
+  }
   .got { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s1) var(--s3); min-block-size: 2rem; }
   .got :global(strong) { font-size: var(--t-2xl); line-height: 1.25; }
   /* The plan is small, so its label only covers seats while something is wrong. */
