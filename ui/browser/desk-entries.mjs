@@ -391,5 +391,21 @@ export const deskEntries = (demo) => ({
     await button(page, /^Sell/).click();
     await shows(page.locator('[data-ways]'), 'Cash');
     await page.getByText('2 tickets sold').waitFor();
+
+    // A sale that no till has counted becomes cash the way that the refusal says.
+    const dialog = page.getByRole('dialog');
+    const mistaken = await house.sell(['adult'], 'card', { name: 'Juno Hazel' });
+    await page.goto(`${demo.url}/admin/order/${mistaken.id}`);
+    await button(page, 'Correct…').click();
+    await dialog.getByLabel('Reason').fill('Wrong key');
+    await button(dialog, 'Change payment method').click();
+    await dialog.getByText('Change it to “Invoice”, then choose “Record a payment”').waitFor();
+    await button(dialog, /^Invoice/).click();
+    await button(dialog, 'Change payment method').click();
+    await button(page, 'Record a payment').click();
+    await button(dialog, /^Cash/).click();
+    await created(page, '/payments', () => button(dialog, 'Record €45.00').click());
+    await page.goto(`${demo.url}/admin/till`);
+    await shows(page.locator('[data-figure]').last(), '€135.00');
   },
 });

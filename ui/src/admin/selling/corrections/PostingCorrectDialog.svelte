@@ -66,6 +66,12 @@
     payment.choose(chosen === 'amount' ? was : was === 'cash' ? 'card' : 'cash');
   }
 
+  function adviceOn(refusal: string | null | undefined): string | undefined {
+    if (refusal === 'invoice-needs-name') return t('correct.needs_name');
+    // A sale's payment cannot be taken back, as the usual words propose.
+    return refusal === 'sale-without-till' && ways.includes('invoice') ? t('correct.no_till') : undefined;
+  }
+
   async function correct(headers: Record<string, string>): Promise<void> {
     const request = { params: { path: { posting: posting.id } }, headers, body };
     await given(
@@ -98,7 +104,7 @@
   {onno}
 >
   {#snippet refusal(problem)}
-    <Refusal {problem} advice={problem.reason === 'invoice-needs-name' ? t('correct.needs_name') : undefined} />
+    <Refusal {problem} advice={adviceOn(problem.reason)} />
   {/snippet}
   <p class="dim">{[describe(before), dateTime(posting.at), posting.by_name].filter(Boolean).join(' · ')}</p>
   {#if mistakes.length > 1}
