@@ -52,6 +52,7 @@ export const deskEntries = (demo) => ({
       await field(within, 'Phone').fill(phone);
       await field(within, 'E-mail').fill(email);
       await agree(within, 'sms');
+      if (key === 'n') await inSight(page, 'details', '.got strong', '[data-held]');
       await page.keyboard.press('Enter');
       await focused(page, '[data-who]');
     }
@@ -178,6 +179,66 @@ export const deskEntries = (demo) => ({
     assert.deepEqual(page.complaints, []);
   },
 
+  'desk: details typed for a membership outlast picking the name, and reach the record': async () => {
+    const { call, member } = await smallHouse(demo, 'Friends Yard');
+    await call('POST', '/membership-schemes', { name: 'Friends', price: euros(40), vat_rate: 0 });
+    const { id } = await call('POST', '/customers', { name: 'Helga Stein' });
+    const page = await clerk(demo, '/admin/desk', await member('box_office'));
+    await button(page, 'Sell a membership').click();
+    await page.getByLabel('Join', { exact: true }).check();
+    await field(page, 'E-mail').fill('helga@example.org');
+    await field(page, 'Phone').fill('0664 123456');
+    await field(page, 'Name').fill('hel');
+    await page.getByRole('option', { name: 'Helga Stein' }).click();
+    await shows(page.locator('[data-chosen] a'), 'Helga Stein');
+    assert.equal(await field(page, 'Phone').inputValue(), '0664 123456');
+    const { buyer } = await created(page, '/orders', () => button(page, 'Sell for €40.00').click());
+    const { emails, phone } = await call('GET', `/customers/${id}?consistency=linearizable`);
+    assert.deepEqual([buyer.email, emails, phone], ['helga@example.org', ['helga@example.org'], '0664 123456']);
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'desk: seats are held while the clerk looks for another performance': async () => {
+    const house = await smallHouse(demo, 'List Lane');
+    await house.call('PATCH', `/showtimes/${house.showtime}`, { hold_ttl_seconds: 30, max_extensions: 0 });
+    const page = await clerk(demo, `/admin/desk/${house.showtime}`, await house.member('box_office'));
+    await hold(page, 2);
+    await button(page, 'Add a performance').click();
+    await page.getByRole('searchbox').fill('House');
+    await page.getByText(/0:1\d/).waitFor();
+    await page.getByText(/0:2\d/).waitFor();
+    assert.deepEqual([await held(house), page.complaints], [2, []]);
+  },
+
+  'desk: the estimate for changed tickets leaves out waived fees': async () => {
+    const { call, showtime, owner, addPerformance } = await smallHouse(demo, 'Waiver Walk');
+    const fees = [
+      { name: 'System', amount: euros(1), per: 'ticket' },
+      { name: 'Handling', amount: euros(2), per: 'order' },
+    ];
+    await call('PATCH', `/showtimes/${showtime}`, { fees });
+    const later = await addPerformance({ starts_at: '2099-02-01T19:00:00Z', fees });
+    const page = await clerk(demo, `/admin/desk/${showtime}`, owner);
+    const total = page.locator('[data-total]');
+    async function expectTotal(quantity, amount) {
+      await page.locator('[data-cell]').first().fill(quantity);
+      await shows(total, amount);
+      await page.keyboard.press('Enter');
+      await focused(page, '.given input');
+      await shows(total, amount);
+    }
+    await hold(page, 1);
+    await page.getByText('Free places and waived fees').click();
+    await page.locator('.pay details').getByRole('checkbox').check();
+    await expectTotal('2', '€90.00');
+    await page.locator('.pay details').getByRole('spinbutton').fill('1');
+    await expectTotal('4', '€135.00');
+    await page.locator('.pay details').getByRole('spinbutton').fill('0');
+    await button(page, 'Add a performance').click();
+    await page.locator(`[data-date=${later}] a`).click();
+    await expectTotal('1', '€225.00');
+  },
+
   'desk: added tickets are held while the clerk types, and go back the way that they were paid': async () => {
     const house = await smallHouse(demo, 'Late Row');
     const order = await house.sell(['adult', 'adult'], 'card');
@@ -264,7 +325,7 @@ export const deskEntries = (demo) => ({
     await inSight(page, 'fullest', ...payment, '[data-access]');
 
     await page.locator('[type=email]').fill('anna@web');
-    await inSight(page, 'fullest-address', ...payment, '[type=email]');
+    await inSight(page, 'fullest-address', ...payment, '[type=email]', '.got strong');
     await page.keyboard.press('Enter');
     await page.getByText('Das sieht nicht nach einer E-Mail-Adresse aus').waitFor();
     await inSight(page, 'fullest-refused', ...payment, '[data-refused]');
@@ -330,5 +391,21 @@ export const deskEntries = (demo) => ({
     await button(page, /^Sell/).click();
     await shows(page.locator('[data-ways]'), 'Cash');
     await page.getByText('2 tickets sold').waitFor();
+
+    // A sale that no till has counted becomes cash the way that the refusal says.
+    const dialog = page.getByRole('dialog');
+    const mistaken = await house.sell(['adult'], 'card', { name: 'Juno Hazel' });
+    await page.goto(`${demo.url}/admin/order/${mistaken.id}`);
+    await button(page, 'Correct…').click();
+    await dialog.getByLabel('Reason').fill('Wrong key');
+    await button(dialog, 'Change payment method').click();
+    await dialog.getByText('Change it to “Invoice”, then choose “Record a payment”').waitFor();
+    await button(dialog, /^Invoice/).click();
+    await button(dialog, 'Change payment method').click();
+    await button(page, 'Record a payment').click();
+    await button(dialog, /^Cash/).click();
+    await created(page, '/payments', () => button(dialog, 'Record €45.00').click());
+    await page.goto(`${demo.url}/admin/till`);
+    await shows(page.locator('[data-figure]').last(), '€135.00');
   },
 });
