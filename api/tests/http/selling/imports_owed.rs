@@ -81,6 +81,21 @@ async fn the_new_tickets_say_what_is_owed_and_a_transfer_pays_it() {
 }
 
 #[tokio::test]
+async fn a_cancellation_refunds_neither_a_debt_nor_what_was_written_off() {
+    let house = ImportFixture::start().await;
+    let unpaid = |line, order, place| with(house.ticket(line, order, place, ""), &json!({"unpaid": true}));
+    let lines = [unpaid(2, "A1", "1-1"), unpaid(3, "A2", "1-2"), house.ticket(4, "A3", "1-3", "")];
+    house.import(&json!({}), &lines).await.expect(200);
+    let order = id(&get(&house.node, "orders?buyer=A1").await["items"][0]);
+    call(&house.node, "PUT", &format!("orders/{order}/write-off"), &Value::Null).await.expect(200);
+    let change =
+        json!({"showtimes": [{"id": house.fixture.showtime, "patch": {"state": "cancelled"}}], "refunds": "full"});
+    let preview = call(&house.node, "POST", "showtime-changes/preview", &change).await.expect(200);
+    let sums = &preview["customers"]["refunds"][0];
+    assert_eq!([&sums["total"], &sums["unpaid"]], [&euros(12_750), &euros(8_500)]);
+}
+
+#[tokio::test]
 async fn a_debt_that_cannot_be_right_is_reported() {
     let house = ImportFixture::start().await;
     let lines = [

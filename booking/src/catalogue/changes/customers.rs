@@ -39,7 +39,7 @@ pub struct RefundSums {
     pub total: i64,
     /// The part that the payment provider pays back.
     pub online: i64,
-    /// The part that only reduces unpaid invoices.
+    /// The part that nobody pays back, because it is unpaid, written off or charged back.
     pub unpaid: i64,
 }
 
@@ -83,9 +83,9 @@ impl Customers {
                 let amount = refunds::amount_with_lines(state, order, &cancelled, fees, &extras);
                 let sums = found.refunds.entry(order.total.currency).or_default();
                 sums.total += amount;
-                let by_provider = RefundSplit::new(state, order, amount, false).by_provider;
-                sums.online += by_provider.iter().map(|(_, part)| part).sum::<i64>();
-                sums.unpaid += state.unpaid(order.organization, order.id).min(amount).max(0);
+                let split = RefundSplit::new(state, order, amount, false);
+                sums.online += split.by_provider.iter().map(|(_, part)| part).sum::<i64>();
+                sums.unpaid += split.set_off + split.charged_back;
             }
         }
         let by_contact: BTreeMap<_, _> = buyers
