@@ -233,7 +233,7 @@ export const lists = (demo) => ({
     await look(page, 'renewal-settled');
     await button(page, 'Discard renewal…').click();
     await page.getByText('Those who have paid keep their season tickets and seats.').waitFor();
-    const imported = /€72(\.00)? of it paid in another system/;
+    const imported = /€72(\.00)? of it sold in another system/;
     await page.goto(`${demo.url}/admin`);
     await page.getByText(imported).waitFor();
     await look(page, 'paid-elsewhere');
