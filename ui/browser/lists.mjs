@@ -109,6 +109,8 @@ export const lists = (demo) => ({
     await added.waitFor();
 
     await nav(page, 'Move in', 'Import members');
+    await choose(page, ['Scheme,Membership number,Name', 'Friends,7,Ann Birch']);
+    await page.getByText('If no column has the last day, enter one above.').waitFor();
     await choose(page, members);
     await button(page, 'Check 1 line').click();
     await button(page, 'Import 1 member').click();
