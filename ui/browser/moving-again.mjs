@@ -100,7 +100,10 @@ export const movingAgain = (demo) => ({
     await look(page, 'tickets-doubt');
     await question.getByLabel('Same ticket').check();
     await page.getByText('Nothing new to import').waitFor();
+    const unchanged = question.getByText('The earlier ticket keeps its seat, name and price.');
+    await unchanged.waitFor();
     await question.getByLabel('Another ticket').check();
+    await unchanged.waitFor({ state: 'detached' });
     await finish(page, 1);
     const [{ places }] = await all('showtimes');
     assert.deepEqual([places.sold, page.complaints], [4, []]);

@@ -57,6 +57,7 @@
         {@render side(t('moving.show'), describe(doubt.line))}
         {@render side(t('moving.doubt.earlier'), doubt.earlier)}
       </dl>
+      {#if doubt.isNew === false}<p role="status">{t('moving.doubt.unchanged')}</p>{/if}
     </TicketImportQuestion>
   {/each}
   {#if doubts.length > shown}
