@@ -56,6 +56,18 @@ export const giftVoucherImport = (demo) => ({
     await shows(page.locator('[data-count]'), 0, 3, 2);
     await page.goto(`${demo.url}/admin/gifts?code=OLD-4711-AB`);
     await shows(page.locator('[data-balance]'), '€1,189.50');
+
+    await page.goto(`${demo.url}/admin/gifts?code=OLD-4712-CD`);
+    await button(page, 'Void').click();
+    const dialog = page.getByRole('dialog');
+    assert.ok(await dialog.getByLabel('Take back the import').isChecked());
+    assert.doesNotMatch(await dialog.textContent(), /goes back to the customer/);
+    await dialog.getByLabel('Pay the money back').check();
+    await dialog.getByText('goes back to the customer').waitFor();
+    await dialog.getByLabel('Take back the import').check();
+    await dialog.getByLabel('Reason').fill('Imported by mistake');
+    await button(dialog, 'Void voucher').click();
+    await shows(page.locator('[data-balance]'), '€0.00');
     assert.deepEqual(page.complaints, []);
   },
 });

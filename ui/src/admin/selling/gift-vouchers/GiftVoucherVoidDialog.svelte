@@ -33,6 +33,8 @@
   const paid = $derived(
     voiding.sale?.map((tender) => `${methodName(tender.method)} ${show(tender.amount)}`).join(', '),
   );
+  const isImported = $derived(!!voiding.sale?.some(({ method }) => method === 'elsewhere'));
+  const effectText = $derived(isImported && how === 'sale' ? 'gifts.void.imported' : 'gifts.void.effect');
   const read = (order: string) => given(client.GET('/api/v1/orders/{order}', { params: { path: { order } } }));
   const bought = new Query(() => voiding.order ?? undefined, read);
   const refundText = $derived(bought.value?.buyer.email ? 'gifts.void.order' : 'gifts.void.no_address');
@@ -67,7 +69,7 @@
   {onno}
 >
   <p>
-    <Filled text={t(voiding.order ? refundText : 'gifts.void.effect')} code={gift.code} amount={show(gift.balance)} />
+    <Filled text={t(voiding.order ? refundText : effectText)} code={gift.code} amount={show(gift.balance)} />
   </p>
   <label class="field">
     <span>{t('gifts.reason')}</span><input maxlength="200" autocomplete="off" bind:value={reason} />
@@ -76,9 +78,13 @@
     <label class="check">
       <input type="radio" name="how" value="sale" bind:group={how} />
       <span>
-        <strong>{t('gifts.void.sale')}</strong><br />
+        <strong>{t(isImported ? 'gifts.void.import' : 'gifts.void.sale')}</strong><br />
         <span class="dim">
-          <Filled text={t('gifts.void.sale.more')} {paid} />
+          {#if isImported}
+            <Filled text={t('gifts.void.import.more')} amount={show(gift.balance)} />
+          {:else}
+            <Filled text={t('gifts.void.sale.more')} {paid} />
+          {/if}
           {voiding.sale_desk ? t('gifts.void.sale.till', { desk: voiding.sale_desk }) : ''}
         </span>
       </span>
