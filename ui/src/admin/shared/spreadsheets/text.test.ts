@@ -63,3 +63,12 @@ test('the answer is remembered for files with the same first line, unless they a
   expect(textOf(bytesOf('Name;Town\r\nB\x8ar;Ulm')).text).toBeUndefined();
   expect(textOf(bytesOf('Name;Ort\rB\x8ar;Ulm')).text).toBeUndefined();
 });
+
+test('staff are asked again when a file tells apart character sets that read the last one alike', () => {
+  textOf(bytesOf('Name\nM\xfcller'), 'windows-1252');
+  const polish = bytesOf('Name\n\xa3ucja');
+  expect(textOf(polish).text).toBeUndefined();
+  expect(textOf(polish, 'windows-1250').text).toBe('Name\nŁucja');
+  textOf(bytesOf('Name\nB\xe4r'), 'windows-1250');
+  expect(textOf(bytesOf('Name\nPawe\xb3')).text).toBe('Name\nPaweł');
+});

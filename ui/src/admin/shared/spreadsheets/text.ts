@@ -68,6 +68,26 @@ function keyOf(bytes: Uint8Array): string {
   return `#${bytes.subarray(0, line.length).reduce((hash, byte) => (hash * 31 + byte) | 0, 0)}`;
 }
 
+/**
+ * Takes the answer, or else the last one for files with this key. That answer did not rule out the character sets
+ * that read its file alike, so they are remembered after it, and it lapses once a file tells them apart.
+ */
+function choose(key: string, readings: CharsetChoice['readings'], answer?: string): string | undefined {
+  const { [key]: remembered, ...others } = stored<Record<string, string>>(ANSWERS, {});
+  const possible = remembered?.split(' ') ?? [];
+  const chosen = readings.find(({ charset }) => charset === (answer ?? possible[0]));
+  if (!chosen) return undefined;
+
+  const isKnown = possible.includes(chosen.charset);
+  const rivals = readings.filter((other) => other !== chosen && (!isKnown || possible.includes(other.charset)));
+  const alike = rivals.filter(({ sample }) => sample === chosen.sample).map(({ charset }) => charset);
+  if (!answer) return alike.length === rivals.length ? chosen.charset : undefined;
+
+  const answers = [...Object.entries(others), [key, [answer, ...alike].join(' ')]];
+  store(ANSWERS, Object.fromEntries(answers.slice(-ANSWERS_MAX)));
+  return answer;
+}
+
 /** Whether this is a picture, a PDF or the like. Some exports have a stray control character, but not many. */
 export function isBinary(text: string): boolean {
   const start = Array.from(text.slice(0, START_BYTES));
@@ -86,10 +106,7 @@ export function textOf(file: ArrayBuffer, answer?: string): { text?: string; cha
   if (text !== undefined) return isBinary(text) ? {} : { text };
   if (marked || isBinary(String.fromCharCode(...bytes.subarray(0, START_BYTES)))) return {};
 
-  const key = keyOf(bytes);
-  const { [key]: remembered, ...others } = stored<Record<string, string>>(ANSWERS, {});
-  if (answer) store(ANSWERS, Object.fromEntries([...Object.entries(others), [key, answer]].slice(-ANSWERS_MAX)));
   const readings = readingsOf(bytes);
-  const chosen = readings.find(({ charset }) => charset === (answer ?? remembered))?.charset;
+  const chosen = choose(keyOf(bytes), readings, answer);
   return { text: chosen && decode(bytes, chosen), charset: { chosen, readings } };
 }
