@@ -109,6 +109,8 @@ export const lists = (demo) => ({
     await added.waitFor();
 
     await nav(page, 'Move in', 'Import members');
+    await choose(page, ['Scheme,Membership number,Name', 'Friends,7,Ann Birch']);
+    await page.getByText('If no column has the last day, enter one above.').waitFor();
     await choose(page, members);
     await button(page, 'Check 1 line').click();
     await button(page, 'Import 1 member').click();
@@ -233,7 +235,7 @@ export const lists = (demo) => ({
     await look(page, 'renewal-settled');
     await button(page, 'Discard renewal…').click();
     await page.getByText('Those who have paid keep their season tickets and seats.').waitFor();
-    const imported = /€72(\.00)? of it paid in another system/;
+    const imported = /€72(\.00)? of it sold in another system/;
     await page.goto(`${demo.url}/admin`);
     await page.getByText(imported).waitFor();
     await look(page, 'paid-elsewhere');
