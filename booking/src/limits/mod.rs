@@ -518,6 +518,8 @@ pub const RECORDING_DELAY_MS: u64 = 14 * DAY_MS;
 pub const COLUMN_MAPPINGS_MAX: usize = 50;
 /// Columns in such a mapping.
 pub const STATEMENT_COLUMNS_MAX: usize = 256;
+/// The most character sets that a bank's files may still be in.
+pub const STATEMENT_CHARSETS_MAX: usize = 16;
 /// How long a payer's name and bank account are kept. They are kept longer only while money is owed to the payer.
 pub const PAYER_KEPT_MS: u64 = 180 * DAY_MS;
 /// How long a change event stays in the feed.

@@ -1,9 +1,11 @@
-//! The character set of a statement that is not in Unicode. Staff choose it once for each bank.
+//! The character set of a statement that is not in Unicode. Staff choose it for each bank. Many read "Müller"
+//! alike, so they are asked again if a later file has a letter that tells those apart.
 
 use booking::command::SetColumnMapping;
 use booking::finance::bank_transfers::statements::ColumnMapping;
 use booking::ids::OrganizationId;
 use booking::{Added, State, rules_version};
+use itertools::Itertools as _;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -33,7 +35,7 @@ struct ReadingJson {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = BankCharset)]
 pub(super) struct CharsetJson {
-    /// The query's `charset`, or else that of the last import from this bank. Without it, the file is not read.
+    /// The query's `charset`, or else what earlier imports from this bank have settled. Without it, the file is not read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) chosen: Option<String>,
     readings: Vec<ReadingJson>,
@@ -52,15 +54,19 @@ impl CharsetJson {
         answer: Option<&str>,
     ) -> Result<Self, Problem> {
         charset::decode(b"", answer).map_err(|error| Problem::malformed("query", "charset", &error.to_string()))?;
-        let saved = state.column_mapping(organization, fingerprint).and_then(|mapping| mapping.charset.as_deref());
-        let chosen = answer.or(saved);
-        let reading = |label: &str| {
-            let sample = charset::decode(sample, Some(label)).ok()?.into_owned();
-            Some(ReadingJson { charset: label.to_owned(), sample })
-        };
+        let saved = state.column_mapping(organization, fingerprint).and_then(|mapping| mapping.charsets.as_deref());
+        let saved: Vec<&str> = saved.unwrap_or_default().iter().map(|label| &**label).collect();
+        let read = |label: &str| charset::decode(sample, Some(label)).ok();
+        let is_settled = saved.iter().map(|label| read(label)).all_equal();
+        let chosen = answer.or(saved.first().copied().filter(|_| is_settled));
+        let possible = if chosen.is_some_and(|label| saved.contains(&label)) { &saved[..] } else { &OFFERED };
+        let alike = possible.iter().copied().filter(|label| read(label) == chosen.and_then(read));
+        let charsets: Vec<&str> = chosen.into_iter().chain(alike).unique().collect();
+        let is_new = chosen.is_some() && charsets != saved && state.follows(rules_version::BANK_CHARSETS);
+        let charsets = Added(Some(charsets.into_iter().map(Box::from).collect()));
+        let mapping = ColumnMapping { charsets, ..ColumnMapping::default() };
+        let reading = |label: &str| Some(ReadingJson { charset: label.to_owned(), sample: read(label)?.into_owned() });
         let other = chosen.filter(|label| !OFFERED.contains(label));
-        let is_new = chosen != saved && state.follows(rules_version::BANK_CHARSETS);
-        let mapping = ColumnMapping { charset: Added(chosen.map(Box::from)), ..ColumnMapping::default() };
         Ok(Self {
             chosen: chosen.map(str::to_owned),
             readings: OFFERED.into_iter().chain(other).filter_map(reading).collect(),

@@ -239,3 +239,13 @@ async fn a_character_set_is_asked_for_once_for_each_bank() {
     let other_bank = shop.preview(&b"Datum;Name;Text;Betrag\n12.03.2024;J\x9arg B\x8ar;Karten;+9,00\n"[..]).await;
     assert!(other_bank["charset"]["chosen"].is_null() && other_bank["summary"].is_null(), "{other_bank}");
 }
+
+#[tokio::test]
+async fn a_character_set_is_asked_for_again_when_a_letter_shows_that_the_answer_was_open() {
+    let shop = Shop::open().await;
+    let file = |payer: &[u8]| [b"Date;Payer;Description;Amount\n2024-03-11;", payer, b";Tickets;+46.50\n"].concat();
+    let path = "/bank-statements?outgoing=none&charset=windows-1252";
+    upload(&shop.node, &shop.node.key, path, file(b"M\xfcller")).await.expect(200);
+    assert_eq!(shop.preview(file(b"B\xe4r")).await["lines"][0]["payer"], "Bär");
+    assert_eq!(shop.preview(file(b"\xa3ukasz")).await["charset"]["chosen"], Value::Null);
+}

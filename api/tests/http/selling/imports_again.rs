@@ -177,12 +177,14 @@ impl OldSystem {
             2 if self.sold[at].line["order"].is_null() => json!({"order": format!("N{serial}")}),
             3 => json!({"price": format!("{serial}.00")}),
             kind => {
+                let is_alike = |one: &&Sold| one.buyer == buyer && one.line["place"] == self.sold[at].line["place"];
+                let is_distinct = self.sold.iter().filter(is_alike).count() == 1;
                 let line = &mut self.sold[at].line;
                 if kind == 4 && line["code"] == "" {
                     line["code"] = json!(format!("{}-{serial}", self.showtime));
                 } else if kind == 5 && line["place"] != "Floor" && !self.free_seats.is_empty() {
                     line["place"] = json!(self.free_seats.pop());
-                } else if kind == 6 && self.sold.len() > 1 {
+                } else if kind == 6 && is_distinct && self.sold.len() > 1 {
                     self.cancelled.insert(self.sold.remove(at).buyer);
                 } else {
                     self.sold.reverse();

@@ -78,8 +78,8 @@ impl Credit {
 pub struct ColumnMapping {
     /// The name of each column's role, in the order of the columns.
     pub roles: Vec<Box<str>>,
-    /// The character set of those that are not in Unicode.
-    pub charset: Added<Box<str>, 13>,
+    /// For those that are not in Unicode: the character set that staff chose, and all that have read alike so far.
+    pub charsets: Added<Vec<Box<str>>, 13>,
 }
 
 pub(crate) fn import(state: &mut State, cx: &mut Context, actor: Actor, c: &ImportStatement) -> Result<(), Rejection> {
@@ -165,18 +165,20 @@ pub(super) fn complete(
 }
 
 /// Saves a column mapping, or removes it if it has no roles.
-/// Sets the character set if the command has one, and otherwise the roles.
+/// Sets the character sets if the command has some, and otherwise the roles.
 pub(crate) fn set_mapping(state: &mut State, cx: &mut Context, c: &SetColumnMapping) -> Result<(), Rejection> {
     require_organization(state, c.organization)?;
     text::count("columns", c.mapping.roles.len(), 0, limits::STATEMENT_COLUMNS_MAX)?;
     for role in &c.mapping.roles {
         text::at_most("role", role, limits::LABEL_CHARS_MAX)?;
     }
-    text::at_most("charset", c.mapping.charset.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
+    let charsets = c.mapping.charsets.as_deref().unwrap_or_default();
+    text::count("charsets", charsets.len(), 0, limits::STATEMENT_CHARSETS_MAX)?;
+    charsets.iter().try_for_each(|charset| text::at_most("charset", charset, limits::LABEL_CHARS_MAX))?;
     let (mappings, key) = (&mut state.bank.mappings, (c.organization, c.fingerprint));
     let old = mappings.get(&key).map_or_default(|old| ColumnMapping::clone(old));
-    let mapping = if c.mapping.charset.is_some() {
-        ColumnMapping { charset: c.mapping.charset.clone(), ..old }
+    let mapping = if c.mapping.charsets.is_some() {
+        ColumnMapping { charsets: c.mapping.charsets.clone(), ..old }
     } else {
         ColumnMapping { roles: c.mapping.roles.clone(), ..old }
     };
