@@ -15,7 +15,6 @@ export const NIGHTLY = [
   'a scanner that types is understood',
   'moving in: hidden lines',
   'moving in: venue, event and dates',
-  'moving in: tickets without codes',
   'widget: the list follows other buyers',
   'widget: a family puts two shows',
   'staff pages: long content fits',

@@ -5,10 +5,12 @@
 
 mod front_of_house;
 mod holds;
+mod imports;
 mod lines;
 mod renewal;
 pub use front_of_house::*;
 pub use holds::*;
+pub use imports::*;
 pub use lines::*;
 pub use renewal::*;
 
@@ -362,16 +364,6 @@ pub const UNDO_MS: u64 = 600_000;
 /// Audit entries that one purge command removes. The rest are left for the next one.
 pub const AUDIT_ENTRIES_EVICTED_MAX: usize = 500;
 pub const PASSWORD_HASH_CHARS_MAX: usize = 200;
-
-/// Tickets that one command imports from another ticket system: enough for a venue's season. Applying such a command
-/// briefly delays all other commands.
-pub const IMPORTED_TICKETS_MAX: usize = 20_000;
-pub const IMPORTED_PER_ORDER_MAX: usize = 1_000;
-pub const IMPORTED_SHOWTIMES_MAX: usize = 1_000;
-/// The most gift vouchers in one import.
-pub const IMPORTED_GIFTS_MAX: usize = 20_000;
-/// How many of a showtime's earlier start times are kept, so that an import recognises it after a move.
-pub const EARLIER_STARTS_MAX: usize = 10;
 
 /// Holds and unpaid orders that one `Tick` expires.
 pub const EXPIRED_PER_TICK_MAX: usize = 1_000;

@@ -28,7 +28,7 @@ struct RowBody {
     /// Without one, it needs a `customer`, and gets a new code.
     #[serde(default)]
     code: String,
-    /// What is left on it.
+    /// The amount that can still be spent.
     balance: MoneyJson,
     /// For staff.
     #[serde(default)]

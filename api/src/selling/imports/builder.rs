@@ -39,6 +39,7 @@ pub(super) enum LineIssue {
     OwesMore,
     OwesChanged,
     BuyerChanged,
+    PlaceChanged,
 }
 
 impl LineIssue {
@@ -63,20 +64,31 @@ impl LineIssue {
             Self::OwesMore => "owes_more",
             Self::OwesChanged => "owes_changed",
             Self::BuyerChanged => "buyer_changed",
+            Self::PlaceChanged => "place_changed",
         }
     }
 
     /// Whether the ticket is imported despite this issue. Without an e-mail address or a code of its own, it has
     /// still been sold.
     pub(super) fn is_warning(self) -> bool {
-        matches!(self, Self::Address | Self::OneCode | Self::OwesMore | Self::OwesChanged | Self::BuyerChanged)
+        matches!(
+            self,
+            Self::Address
+                | Self::OneCode
+                | Self::OwesMore
+                | Self::OwesChanged
+                | Self::BuyerChanged
+                | Self::PlaceChanged
+        )
     }
 
     /// The value in the line that the finding is about.
     pub(super) fn offending_value(self, line: &LineBody) -> String {
         match self {
             Self::Showtime | Self::Cancelled => String::new(),
-            Self::Place | Self::MaybeKnown | Self::Taken | Self::NoPrice | Self::OneSeat => line.place_text(),
+            Self::Place | Self::MaybeKnown | Self::PlaceChanged | Self::Taken | Self::NoPrice | Self::OneSeat => {
+                line.place_text()
+            }
             Self::Owes | Self::OwesMore | Self::OwesChanged => line.owes.trim().to_owned(),
             Self::DuplicateCode | Self::RoundedCode | Self::OneCode => line.code.trim().to_owned(),
             Self::Quantity => line.quantity().to_string(),
@@ -110,8 +122,8 @@ pub(super) struct Import {
     pub(super) views: Vec<ShowtimeView>,
     /// Line indexes with their findings.
     pub(super) findings: Vec<(usize, LineIssue)>,
-    /// For the index of each line that may be an earlier ticket, a description of that ticket.
-    pub(super) doubts: HashMap<usize, String>,
+    /// A description of the earlier ticket that a finding is about, by the index of its line.
+    pub(super) earlier_tickets: HashMap<usize, String>,
 }
 
 /// Caches the showtimes and seat indexes that lines are matched against.
@@ -293,7 +305,7 @@ impl Import {
         let showtimes = views.iter().map(at).collect();
         let source = body.source.clone();
         let command = ImportOrders { organization, first, source, showtimes, orders, completions: Added(None) };
-        Self { command, sources, views, findings, doubts: HashMap::new() }
+        Self { command, sources, views, findings, earlier_tickets: HashMap::new() }
     }
 
     pub(super) fn tickets(&self) -> impl Iterator<Item = (&ImportOrder, &ImportTicket, &Source)> {

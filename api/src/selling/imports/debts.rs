@@ -29,7 +29,7 @@ pub(super) fn check(import: &mut Import, lines: &[LineBody]) {
     }
 }
 
-/// What is owed line by line for these tickets.
+/// The sum of the debts that the lines of these tickets give for themselves.
 fn owed_by_line<'a>(tickets: impl Iterator<Item = &'a (&'a ImportTicket, &'a Source, &'a LineBody)>) -> i64 {
     let mut by_line = BTreeMap::new();
     for (ticket, source, line) in tickets {

@@ -271,7 +271,7 @@ fn completions(
     let completion = |(order, pairs): (OrderId, Vec<(&Listed, &Earlier<'_>)>)| {
         let with_new_code = pairs.iter().filter(|(one, old)| one.identity.has_code() && !old.identity.has_code());
         let codes: Vec<_> = with_new_code.map(|(one, old)| (old.nth, one.identity.hash)).collect();
-        // Whoever is named on only some of an order's lines must not get the tickets of the others.
+        // A buyer who is named on only some of an order's lines must not get the tickets of the others.
         let whole = pairs.iter().map(|(one, _)| one.order).all_equal_value().ok();
         let buyer = whole.filter(|_| pairs.len() == state.old_codes(order).len()).and_then(|at| orders.get(at));
         let lacks = |buyer: &&Buyer| state.order(order).is_some_and(|order| order.completion_by(buyer).is_some());
@@ -311,21 +311,23 @@ pub(super) fn recognise(state: &State, import: &mut Import, lines: &[LineBody]) 
     let mut reported = BTreeSet::new();
     let tickets = import.command.orders.iter_mut().flat_map(|order| &mut order.tickets);
     for ((ticket, source), one) in tickets.zip(import.sources.iter_mut().flatten()).zip(&listed) {
-        match one.verdict {
-            Verdict::New | Verdict::Elsewhere => {}
-            Verdict::Same(at) | Verdict::Answered(at) => {
-                let Some(old) = earlier.get(at) else { continue };
-                ticket.code = old.identity.hash;
-                source.earlier = Some(old.order.id);
-                let is_first = reported.insert(old.order.id);
-                if is_first && one.identity.contradicts(&old.identity) {
-                    import.findings.push((one.line, LineIssue::BuyerChanged));
-                }
-            }
-            Verdict::Maybe(at) => {
-                import.findings.push((one.line, LineIssue::MaybeKnown));
-                import.doubts.extend(earlier.get(at).and_then(|old| Some((one.line, old.description(state)?))));
-            }
+        let (Verdict::Same(at) | Verdict::Answered(at) | Verdict::Maybe(at)) = one.verdict else { continue };
+        let Some(old) = earlier.get(at) else { continue };
+        let issue = if let Verdict::Maybe(_) = one.verdict {
+            Some(LineIssue::MaybeKnown)
+        } else {
+            ticket.code = old.identity.hash;
+            source.earlier = Some(old.order.id);
+            let is_first = reported.insert(old.order.id);
+            let is_other_buyer = is_first && one.identity.contradicts(&old.identity);
+            import.findings.extend(is_other_buyer.then_some((one.line, LineIssue::BuyerChanged)));
+            // Only staff know which of the two systems has the right seat.
+            let is_moved = (one.identity.showtime, &one.identity.place) != (old.identity.showtime, &old.identity.place);
+            (is_moved && old.ticket.is_valid()).then_some(LineIssue::PlaceChanged)
+        };
+        if let Some(issue) = issue {
+            import.findings.push((one.line, issue));
+            import.earlier_tickets.extend(old.description(state).map(|text| (one.line, text)));
         }
     }
 }

@@ -26,8 +26,8 @@ struct FindingJson {
     /// `buyer` (invalid name, number or total), `quantity` (zero), `one_seat` (several tickets for one seat),
     /// `currency` (not the showtime's), `maybe_known` (it may be the imported ticket in `says`: answer with `is_new`),
     /// `owes` (unreadable, or the order's lines disagree), `address` (no usable e-mail address), `one_code` (several
-    /// tickets with one code), `owes_more` (than the tickets cost), `owes_changed` or `buyer_changed` (an order that was
-    /// imported before says otherwise, and stays as it is).
+    /// tickets with one code), `owes_more` (than the tickets cost), and `owes_changed`, `buyer_changed` or
+    /// `place_changed` (an order that was imported before says otherwise, and stays as it is).
     why: &'static str,
     /// The value in the line that the finding is about.
     says: String,
@@ -66,7 +66,7 @@ pub(super) struct ImportJson {
     pub(super) unclear: usize,
     /// What was paid for the tickets, by currency.
     paid: Vec<MoneyJson>,
-    /// What is still owed for them, by currency.
+    /// Their unpaid amounts, by currency.
     owed: Vec<MoneyJson>,
     owing_orders: usize,
     /// The number of tickets without a price, for which `paid` has the showtime's price.
@@ -102,8 +102,9 @@ impl ImportJson {
         listed.sort_unstable();
         let finding = |(nth, issue): (usize, LineIssue)| {
             let line = lines.get(nth)?;
-            let doubt = import.doubts.get(&nth).filter(|_| issue == LineIssue::MaybeKnown);
-            let says = doubt.cloned().unwrap_or_else(|| issue.offending_value(line));
+            let is_about_earlier = matches!(issue, LineIssue::MaybeKnown | LineIssue::PlaceChanged);
+            let earlier = import.earlier_tickets.get(&nth).filter(|_| is_about_earlier);
+            let says = earlier.cloned().unwrap_or_else(|| issue.offending_value(line));
             Some(FindingJson { line: line.line, why: issue.name(), says, fits: issue.is_warning() })
         };
         let list_priced =

@@ -104,6 +104,24 @@ async fn a_corrected_name_on_a_known_ticket_is_pointed_out() {
 }
 
 #[tokio::test]
+async fn another_seat_on_a_known_ticket_is_pointed_out() {
+    let house = ImportFixture::start().await;
+    house.counts(&[house.ticket(2, "A1", "1-1", "C1")]).await;
+    let report = house.import(&json!({}), &[house.ticket(2, "A1", "1-2", "C1")]).await.expect(200);
+    assert_eq!(findings(&report), json!([[2, "place_changed"]]));
+    assert_eq!(report["findings"][0]["says"], "A1, Ada Low, ada@example.org, Hall 1-1, 2099-01-01 20:00");
+}
+
+/// The hashes that version 0.6 stored for tickets without a code look like those of codes.
+#[tokio::test]
+async fn a_ticket_with_an_unknown_hash_is_recognised_by_its_place_and_buyer() {
+    let house = ImportFixture::start().await;
+    let lines = [house.line(2, "Ga Two", "Floor"), house.line(3, "Be Two", "1-1")];
+    house.counts(&lines.clone().map(|line| with(line.clone(), &json!({"code": line["name"]})))).await;
+    assert_eq!(house.counts(&lines).await, [0, 2, 0]);
+}
+
+#[tokio::test]
 async fn a_returning_customers_next_order_is_new_without_a_question() {
     let house = ImportFixture::start().await;
     for (order, place) in [("A1", "1-1"), ("A2", "1-2")] {

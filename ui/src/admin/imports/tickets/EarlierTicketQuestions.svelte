@@ -4,15 +4,15 @@
   import { isTicket } from '$admin/shared/spreadsheets/columns';
   import { answerForAll, doubtsIn, withAnswer } from './doubts';
   import { storedTicket } from './sample-line';
-  import type { Moving, Told } from './ticket-import.svelte';
+  import type { Moving, ImportResult } from './ticket-import.svelte';
   import TicketImportQuestion from './TicketImportQuestion.svelte';
   import { t } from 'texts:admin-moving';
 
-  let { it, told }: { it: Moving; told: Told } = $props();
+  let { it, result }: { it: Moving; result: ImportResult } = $props();
   const PAGE = 20;
   let shown = $state(PAGE);
 
-  const doubts = $derived(doubtsIn(told.findings, it.doubts));
+  const doubts = $derived(doubtsIn(result.findings, it.doubts));
 
   function describe(line: number): string[] {
     const entries = it.review.sold.filter((entry) => entry.line === line && isTicket(entry));

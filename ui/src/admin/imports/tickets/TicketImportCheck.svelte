@@ -6,15 +6,15 @@
   import ImportLineNotes from '$admin/imports/lists/ImportLineNotes.svelte';
   import { isDoubt } from './doubts';
   import EarlierTicketQuestions from './EarlierTicketQuestions.svelte';
-  import type { Moving, Told } from './ticket-import.svelte';
+  import type { Moving, ImportResult } from './ticket-import.svelte';
   import UnpricedTicketQuestion from './UnpricedTicketQuestion.svelte';
   import { type MovingKey } from './words';
   import { t } from 'texts:admin-moving';
 
-  let { it, shown }: { it: Moving; shown: Told } = $props();
+  let { it, shown }: { it: Moving; shown: ImportResult } = $props();
   /** The server names no more lines than this. */
   const FINDINGS_MAX = 1_000;
-  const told = $derived(it.trial.answer);
+  const result = $derived(it.trial.answer);
   const wrong = $derived(shown.wrong - shown.unclear);
   const hasPlace = $derived(it.meanings.some((one) => ['place', 'seat', 'section'].includes(one)));
   const verdict = $derived.by(() => {
@@ -33,7 +33,7 @@
         about: [why === 'quantity' ? (it.review.sold.find((one) => one.line === line)?.quantity ?? '') : says],
       })),
   );
-  const total = (amounts: Told['paid']) => amounts.map((amount) => money(amount)).join(' + ');
+  const total = (amounts: ImportResult['paid']) => amounts.map((amount) => money(amount)).join(' + ');
   const sum = $derived({
     tickets: t('moving.sum.tickets', { n: shown.tickets }),
     orders: t('moving.sum.orders', { n: shown.orders }),
@@ -45,7 +45,13 @@
     <dd>{n.toLocaleString(language())}</dd>{/if}
 {/snippet}
 
-<section class="card" aria-labelledby="check" aria-busy={!told} data-told={told?.tickets} data-wrong={told?.wrong}>
+<section
+  class="card"
+  aria-labelledby="check"
+  aria-busy={!result}
+  data-told={result?.tickets}
+  data-wrong={result?.wrong}
+>
   <header><h2 id="check">{t('moving.check')}</h2></header>
   <div class="in stack" aria-live="polite">
     <p><strong>{t('moving.sum', sum)}</strong></p>
@@ -62,8 +68,8 @@
       {@render figure(t('moving.completed'), shown.completed)}
       {@render figure(t('moving.dates.left'), it.ticketsLeftOut)}
     </dl>
-    <UnpricedTicketQuestion {it} told={shown} />
-    <EarlierTicketQuestions {it} told={shown} />
+    <UnpricedTicketQuestion {it} result={shown} />
+    <EarlierTicketQuestions {it} result={shown} />
     {#if wrong}
       <p class="bad"><strong>{t('moving.wrong', { n: wrong })}</strong></p>
       {#if !hasPlace && shown.findings.some(({ why }) => why === 'place')}<p>{t('moving.no.place')}</p>{/if}

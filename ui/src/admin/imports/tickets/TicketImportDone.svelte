@@ -1,15 +1,15 @@
 <!-- What an import has done, and what is left to do. -->
 <script lang="ts">
   import type { Made } from './steps';
-  import type { Moving, Told } from './ticket-import.svelte';
+  import type { Moving, ImportResult } from './ticket-import.svelte';
   import { counted } from './words';
   import { t } from 'texts:admin-moving';
 
-  let { it, told, made }: { it: Moving; told: Told | undefined; made: Made[] } = $props();
+  let { it, result, made }: { it: Moving; result: ImportResult | undefined; made: Made[] } = $props();
   /** More ids would make an address too long to reload. */
   const LINKED_MAX = 200;
 
-  const { tickets = 0, completed = 0, without_code = 0, owing_orders = 0 } = $derived({ ...told });
+  const { tickets = 0, completed = 0, without_code = 0, owing_orders = 0 } = $derived({ ...result });
   const dates = $derived(made.filter(({ kind }) => kind === 'date').map(({ id }) => id));
   const title = $derived.by(() => {
     if (tickets) return t('moving.done', { n: tickets });

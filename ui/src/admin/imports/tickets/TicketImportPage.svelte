@@ -14,7 +14,7 @@
   import TicketImportDone from './TicketImportDone.svelte';
   import TicketImportCheck from './TicketImportCheck.svelte';
   import { isTicket } from '$admin/shared/spreadsheets/columns';
-  import { moving, type Told } from './ticket-import.svelte';
+  import { moving, type ImportResult } from './ticket-import.svelte';
   import NewDates from './NewDates.svelte';
   import TicketImportReview from './TicketImportReview.svelte';
   import { storedTicket } from './sample-line';
@@ -47,10 +47,10 @@
     journal.keep();
     void work.do(() => it.resume());
   }
-  const told = $derived(it.trial.answer);
-  let previous: Told | undefined;
+  const result = $derived(it.trial.answer);
+  let previous: ImportResult | undefined;
   /** The last check stays until the next arrives, so that answering in it keeps the focus and the scroll position. */
-  const shown = $derived.by(() => (previous = told ?? (it.trial.asking ? previous : undefined)));
+  const shown = $derived.by(() => (previous = result ?? (it.trial.asking ? previous : undefined)));
   const abandon = () => work.do(() => it.abandon());
   /** An earlier import was interrupted, or could not clear up. */
   const leftOver = $derived(journal.made.length > 0 && !it.created && !work.busy);
@@ -68,17 +68,17 @@
     const [gap] = setup.proposal.gaps;
     if (it.wanted.length) return gap ? t(`moving.gap.${gap}`) : '';
     if (it.trial.asking) return t('moving.checking');
-    if (told?.unclear) return t('moving.gap.doubts', { n: told.unclear });
-    if (told?.wrong && !it.leaveOut) return t('moving.wrong', { n: told.wrong });
-    if (told?.list_priced && !it.unpriced) return t('moving.gap.unpriced');
-    return !it.tickets || (told && !told.tickets && !told.completed) ? t('moving.nothing') : '';
+    if (result?.unclear) return t('moving.gap.doubts', { n: result.unclear });
+    if (result?.wrong && !it.leaveOut) return t('moving.wrong', { n: result.wrong });
+    if (result?.list_priced && !it.unpriced) return t('moving.gap.unpriced');
+    return !it.tickets || (result && !result.tickets && !result.completed) ? t('moving.nothing') : '';
   });
   const action = $derived.by(() => {
     const n = setup.proposal.dates.length;
     if (n) return t(it.tickets ? 'moving.create.check' : 'moving.create', { n });
     if (it.wanted.length) return t('moving.continue');
-    if (told?.tickets) return t('moving.do', { n: told.tickets });
-    return told?.completed ? t('moving.do.complete', { n: told.completed }) : t('moving.do.none');
+    if (result?.tickets) return t('moving.do', { n: result.tickets });
+    return result?.completed ? t('moving.do.complete', { n: result.completed }) : t('moving.do.none');
   });
   const doing = $derived.by(() => {
     if (journal.progress) return t(`moving.${journal.progress.doing}`, journal.progress);
@@ -104,7 +104,7 @@
       class="button main"
       type="button"
       aria-describedby={why ? 'why' : undefined}
-      disabled={work.busy || !!why || !(it.wanted.length || told)}
+      disabled={work.busy || !!why || !(it.wanted.length || result)}
       onclick={next}
     >
       {action}
@@ -143,7 +143,7 @@
     {/if}
     <p class="row">
       {@render button(t('moving.abandon'), abandon)}
-      {#if journal.made.length && told && (!told.tickets || told.wrong)}
+      {#if journal.made.length && result && (!result.tickets || result.wrong)}
         {@render button(t('moving.created.keep'), () => it.finish())}
       {/if}
     </p>

@@ -1,14 +1,16 @@
 <!-- Tickets for which the file has no price. They get the list price only if staff say so. -->
 <script lang="ts">
-  import type { Moving, Told } from './ticket-import.svelte';
+  import type { Moving, ImportResult } from './ticket-import.svelte';
   import TicketImportQuestion from './TicketImportQuestion.svelte';
   import { t } from 'texts:admin-moving';
 
-  let { it, told }: { it: Moving; told: Told } = $props();
+  let { it, result }: { it: Moving; result: ImportResult } = $props();
 
   const hasColumn = $derived(it.meanings.some((one) => ['price', 'paid_so_far'].includes(one)));
   const lines = $derived(
-    told.list_priced ? told.list_priced_lines : it.review.sold.filter(({ price }) => !price).map(({ line }) => line),
+    result.list_priced
+      ? result.list_priced_lines
+      : it.review.sold.filter(({ price }) => !price).map(({ line }) => line),
   );
 
   function answer(unpriced: 'list' | 'free'): void {
@@ -18,10 +20,10 @@
   }
 </script>
 
-{#if told.list_priced || it.unpriced === 'free'}
+{#if result.list_priced || it.unpriced === 'free'}
   <TicketImportQuestion
     name="unpriced"
-    question={told.list_priced ? t('moving.unpriced.ask', { n: told.list_priced }) : t('moving.unpriced.were')}
+    question={result.list_priced ? t('moving.unpriced.ask', { n: result.list_priced }) : t('moving.unpriced.were')}
     detail={hasColumn ? undefined : t('moving.unpriced.column')}
     lines={hasColumn ? lines : undefined}
     options={[

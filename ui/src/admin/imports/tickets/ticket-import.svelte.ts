@@ -17,7 +17,7 @@ import { CREATE, NONE, type Show, showsIn } from './shows';
 import type { Made } from './steps';
 import type { First } from './when';
 
-export type Told = Schemas['Import'];
+export type ImportResult = Schemas['Import'];
 
 export class Moving extends ListFile {
   /** What the user chose for shows in the file. */
@@ -33,12 +33,12 @@ export class Moving extends ListFile {
   /** The sheets of this file that have been imported. */
   imported: number[] = $state.raw([]);
   leaveOut = $state(false);
-  done: { told: Told | undefined; made: Made[] } | undefined = $state.raw();
+  done: { result: ImportResult | undefined; made: Made[] } | undefined = $state.raw();
   setup: Setup = $state.raw(new Setup(() => this.wanted));
   readonly house = organization() ?? '';
   readonly journal = new Journal(`usher.moving-made.${this.house}`);
   readonly work = new Work();
-  readonly trial = new Trial<Told>();
+  readonly trial = new Trial<ImportResult>();
   private hasLeft = false;
 
   readonly meanings = $derived(meaningsOf(this.columns));
@@ -166,7 +166,7 @@ export class Moving extends ListFile {
     this.check();
   }
 
-  private send(preview: boolean): Promise<Told> {
+  private send(preview: boolean): Promise<ImportResult> {
     const tickets = this.included
       .flatMap(({ text, entries }) =>
         entries
@@ -221,8 +221,8 @@ export class Moving extends ListFile {
     this.finish(await (this.created ? this.orAbandon(sent) : sent));
   }
   /** From here on, what was created stays. */
-  finish(told?: Told): void {
-    this.done = { told, made: this.journal.made };
+  finish(result?: ImportResult): void {
+    this.done = { result, made: this.journal.made };
     rememberMatches(this.created ?? {});
     this.journal.keep();
     [this.created, this.journal.stayed] = [undefined, undefined];

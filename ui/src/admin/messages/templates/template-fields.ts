@@ -8,7 +8,18 @@ type Tell = (key: MessageKey, values?: Record<string, string>) => string;
 
 const LABEL = /\[[^[\]\n]+\]/g;
 /** These are true or false, so their names already read as conditions. */
-const FLAGS = ['cash', 'late', 'cancelled', 'declined', 'still_waits', 'renewal', 'renewed', 'imported', 'renamed', 'same_day'];
+const FLAGS = [
+  'cash',
+  'late',
+  'cancelled',
+  'declined',
+  'still_waits',
+  'renewal',
+  'renewed',
+  'imported',
+  'renamed',
+  'same_day',
+];
 const SIGNS: Record<string, string> = { '==': '=', '!=': '≠', '>=': '≥', '<=': '≤' };
 const squeezed = (tag: string) => tag.replace(/\s/g, '');
 

@@ -20,7 +20,7 @@ fn claim(key: u16) -> CodeClaims {
     CodeClaims { key, subject: Subject::Ticket(TicketId(0x1234_5678_9abc), ShowtimeId(0xdef0)), generation: 2 }
 }
 
-/// That of RFC 9285, and of a QR code's alphanumeric mode.
+/// A QR code's alphanumeric mode has the same characters (RFC 9285).
 const BASE45_ALPHABET: &[u8; 45] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
 
 #[test]
