@@ -8066,7 +8066,7 @@ export interface components {
             answer: components["schemas"]["BankCreditAnswer"];
         };
         BankCharset: {
-            /** @description The query's `charset`, or else that of the last import from this bank. Without it, the file is not read. */
+            /** @description The query's `charset`, or else what earlier imports from this bank have settled. Without it, the file is not read. */
             chosen?: string | null;
             readings: components["schemas"]["BankCharsetReading"][];
         };
@@ -8759,7 +8759,7 @@ export interface components {
             /** @description The part for orders that were paid online, which goes back by itself. */
             online: components["schemas"]["Money"];
             total: components["schemas"]["Money"];
-            /** @description The part that only reduces unpaid invoices. The rest is paid out by staff, or goes back to gift vouchers. */
+            /** @description The part that is unpaid, written off or charged back. The rest is paid out by staff, or goes back to gift vouchers. */
             unpaid: components["schemas"]["Money"];
         };
         ChangeRefusal: {
@@ -10965,7 +10965,7 @@ export interface components {
             /** @description The first 1,000 lines with such tickets. */
             list_priced_lines: number[];
             orders: number;
-            /** @description What is still owed for them, by currency. */
+            /** @description Their unpaid amounts, by currency. */
             owed: components["schemas"]["Money"][];
             owing_orders: number;
             /** @description What was paid for the tickets, by currency. */
@@ -10997,7 +10997,7 @@ export interface components {
             line: number;
             /** @description The value in the line that the finding is about. */
             says: string;
-            /** @description `showtime` or `place` (not found), `taken` (not free, or in an earlier line), `code_twice`, `code_cut` (rounded by a spreadsheet), `price` (unreadable), `no_price` (the seat has no price here), `cancelled` (the showtime), `buyer` (invalid name, number or total), `quantity` (zero), `one_seat` (several tickets for one seat), `currency` (not the showtime's), `maybe_known` (it may be the imported ticket in `says`: answer with `is_new`), `owes` (unreadable, or the order's lines disagree), `address` (no usable e-mail address), `one_code` (several tickets with one code), `owes_more` (than the tickets cost) or `owes_changed` (since the order was imported). */
+            /** @description `showtime` or `place` (not found), `taken` (not free, or in an earlier line), `code_twice`, `code_cut` (rounded by a spreadsheet), `price` (unreadable), `no_price` (the seat has no price here), `cancelled` (the showtime), `buyer` (invalid name, number or total), `quantity` (zero), `one_seat` (several tickets for one seat), `currency` (not the showtime's), `maybe_known` (it may be the imported ticket in `says`: answer with `is_new`), `owes` (unreadable, or the order's lines disagree), `address` (no usable e-mail address), `one_code` (several tickets with one code), `owes_more` (than the tickets cost), and `owes_changed`, `buyer_changed` or `place_changed` (an order that was imported before says otherwise, and stays as it is). */
             why: string;
         };
         /** @description The imported tickets of one showtime. */
@@ -11013,7 +11013,7 @@ export interface components {
             details: components["schemas"]["CustomerDetails"];
         };
         ImportedGiftVoucher: {
-            /** @description What is left on it. */
+            /** @description The amount that can still be spent. */
             balance: components["schemas"]["Money"];
             blocked?: boolean;
             /** @description Without one, it needs a `customer`, and gets a new code. */
