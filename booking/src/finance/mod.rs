@@ -10,7 +10,9 @@
 //! - `books/`: the ledger, tills, invoices, reports and the month end
 //! - `lost_sales/`: sales that a restored cluster has forgotten
 //!
-//! May call: `catalogue`, `identity`, `messages`, `selling`.
+//! May call: `catalogue`, `identity`, `messages`, `selling`. Exceptions:
+//!
+//! - `gift_vouchers` → `customers`: imported credit creates its owner, or neither is created.
 
 pub mod bank_transfers;
 pub mod books;

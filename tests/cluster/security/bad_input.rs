@@ -338,6 +338,7 @@ impl ResponseChecker {
         let limit = match operation.path.trim_start_matches("/api/v1/") {
             "venues/{venue}/plans"
             | "customer-imports"
+            | "gift-voucher-imports"
             | "letters/posting"
             | "showtime-changes"
             | "showtime-changes/preview" => PLAN_TOO_LARGE,

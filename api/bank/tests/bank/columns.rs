@@ -6,7 +6,11 @@ use crate::samples::SAMPLES;
 use crate::{IBAN, REFERENCE, amounts, notices, read, read_in, sample, texts, unreadable};
 
 fn read_mapped(file: impl AsRef<[u8]>, roles: &[Option<Role>]) -> Statement {
-    let choices = bank::Choices { mapping: Some(ColumnMapping { roles: roles.to_vec() }), ..bank::Choices::default() };
+    let choices = bank::Choices {
+        charset: Some("windows-1252".into()),
+        mapping: Some(ColumnMapping { roles: roles.to_vec() }),
+        date_order: None,
+    };
     bank::read_with(file.as_ref(), "EUR", &|_| Some(2), &choices).unwrap()
 }
 

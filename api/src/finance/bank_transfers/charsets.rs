@@ -35,7 +35,8 @@ struct ReadingJson {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = BankCharset)]
 pub(super) struct CharsetJson {
-    /// The query's `charset`, or else what earlier imports from this bank have settled. Without it, the file is not read.
+    /// The query's `charset`, or else what earlier imports from this bank have settled. Without it, the file is not
+    /// read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) chosen: Option<String>,
     readings: Vec<ReadingJson>,

@@ -28,7 +28,8 @@ pub fn hash_code(organization: OrganizationId, code: &str) -> Option<u128> {
 const SUBSTITUTE_ZEROS: u32 = 32;
 
 /// A substitute hash for a ticket without a code, so that a repeated import recognizes an unchanged line whatever has
-/// become of its ticket. The hashed text cannot equal that of a real code, because a normalized code contains no newline.
+/// become of its ticket. The hashed text cannot equal that of a real code, because a normalized code contains no
+/// newline.
 pub(super) fn substitute_hash(organization: OrganizationId, showtime: ShowtimeId, ticket: &str) -> u128 {
     hash(&format!("{organization}\n\n{showtime}\n{ticket}")) >> SUBSTITUTE_ZEROS
 }

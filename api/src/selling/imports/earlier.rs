@@ -1,9 +1,9 @@
 //! Recognises the tickets of a file that were imported before, although the file or the plan has changed since.
 //!
 //! A ticket with a known code, or on an unchanged line, is recognised by its hash. Each of the others is compared with
-//! the imported tickets of its event that the file does not list. It is one of them if the place is the same and nothing
-//! about the buyer has been contradicted. If the two merely have something in common, staff are asked. Two codes are
-//! always two tickets.
+//! the imported tickets of its event that the file does not list. It is one of them if the place is the same and
+//! nothing about the buyer has been contradicted. If the two merely have something in common, staff are asked. Two
+//! codes are always two tickets.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 

@@ -50,7 +50,8 @@ pub struct Gift {
     pub issued_at_ms: u64,
     /// When it was blocked, replaced or voided, oldest first.
     pub history: Added<Vec<GiftStep>, 9>,
-    /// Whose credit it is, if a refund has issued it or an import says so. This may be a record that has been merged into another.
+    /// Whose credit it is, if a refund has issued it or an import says so. This may be a record that has been merged
+    /// into another.
     pub customer: Added<CustomerId, 11>,
     /// Present if it came from another system: whether it had its code there.
     pub imported_with_code: Added<bool, 13>,

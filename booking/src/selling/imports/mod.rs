@@ -1,6 +1,6 @@
 //! Imports from another ticket system: tickets sold there become orders here, and their old codes keep working. This
-//! file has the import command, which is all or nothing; `validation` has the checks that it shares with the dry run, and
-//! `completing` adds what a corrected file knows about earlier orders.
+//! file has the import command, which is all or nothing; `validation` has the checks that it shares with the dry run,
+//! and `completing` adds what a corrected file knows about earlier orders.
 //!
 //! An old code belongs to the first generation of its ticket, so a transfer voids it like any other code. Buyers get no
 //! e-mails, not even reminders, until staff send them their new tickets.

@@ -64,7 +64,8 @@ const WITH_BASKETS: [Action; 4] = [
 const FIRST_WITH_BASKETS: u64 = 1 << 32;
 /// From this seed on, they also have members.
 const FIRST_WITH_MEMBERS: u64 = 1 << 33;
-/// From this seed on, they also move in from another system. A restore leaves imports to staff, so it has none of these.
+/// From this seed on, they also move in from another system. A restore leaves imports to staff, so it has none of
+/// these.
 const FIRST_MOVING_IN: u64 = 1 << 34;
 const MOVING_IN: [Action; 4] = [
     Action::Moving(MovingAction::ImportVoucher),

@@ -121,7 +121,8 @@ struct RefundSumsJson {
     total: MoneyJson,
     /// The part for orders that were paid online, which goes back by itself.
     online: MoneyJson,
-    /// The part that is unpaid, written off or charged back. The rest is paid out by staff, or goes back to gift vouchers.
+    /// The part that is unpaid, written off or charged back. The rest is paid out by staff, or goes back to gift
+    /// vouchers.
     unpaid: MoneyJson,
 }
 
