@@ -176,7 +176,9 @@ export const buying = (demo) => ({
     assert.match((await download).suggestedFilename(), /\.pdf$/);
     const entry = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Add to calendar' }).tap();
-    assert.match(readFileSync(await (await entry).path(), 'utf8'), /UID:ord_\w+\.\w+@usher\r\n[^]*SEQUENCE:/);
+    const calendarText = readFileSync(await (await entry).path(), 'utf8');
+    assert.match(calendarText, /UID:ord_\w+\.\w+@usher\r\n/);
+    assert.match(calendarText, /SEQUENCE:\d+\r\n/);
     const order = /ord_\w+/.exec(page.url())[0];
     const letter = await until('the letter is written', async () => (await letters(demo)).find((mail) => mail.text?.includes(order)));
     const digits = (text) => text.replace(/\D/g, '');

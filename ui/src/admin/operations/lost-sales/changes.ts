@@ -31,7 +31,7 @@ const PAGES: [action: RegExp, address: string][] = [
   [/^(letter_retried|set_aside)/, 'outbox'],
   [/^(hold_|seats_reserved)/, 'reservations'],
   [/^(orders_imported|imported_)/, 'move-in/tickets'],
-  [/^gifts_imported/, 'move-in/gifts'],
+  [/^gifts_imported/, 'move-in'],
   [/^gift_shop/, 'gifts/shop'],
   [/^gift_/, 'gifts'],
   [/^(till|cash|posting|payment_method)/, 'till'],
