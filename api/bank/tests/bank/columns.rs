@@ -6,11 +6,7 @@ use crate::samples::SAMPLES;
 use crate::{IBAN, REFERENCE, amounts, notices, read, read_in, sample, texts, unreadable};
 
 fn read_mapped(file: impl AsRef<[u8]>, roles: &[Option<Role>]) -> Statement {
-    let choices = bank::Choices {
-        charset: Some("windows-1252".into()),
-        mapping: Some(ColumnMapping { roles: roles.to_vec() }),
-        date_order: None,
-    };
+    let choices = bank::Choices { mapping: Some(ColumnMapping { roles: roles.to_vec() }), ..bank::Choices::default() };
     bank::read_with(file.as_ref(), "EUR", &|_| Some(2), &choices).unwrap()
 }
 
@@ -143,9 +139,10 @@ fn unknown_columns_can_be_mapped_with_or_without_a_header() {
 #[test]
 fn confirming_the_recognised_columns_changes_nothing() {
     for (name, ..) in SAMPLES {
-        let statement = read(sample(name));
+        let text = charset::decode(&sample(name), Some(crate::samples::charset_of(name))).unwrap().into_owned();
+        let statement = read(&text);
         let columns = statement.columns.iter().flat_map(|columns| &columns.columns);
         let roles: Vec<_> = columns.map(|column| column.role).collect();
-        assert_eq!(read_mapped(sample(name), &roles).credits, statement.credits, "{name}");
+        assert_eq!(read_mapped(&text, &roles).credits, statement.credits, "{name}");
     }
 }

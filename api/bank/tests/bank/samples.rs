@@ -32,12 +32,15 @@ pub(crate) const SAMPLES: [(&str, &str, &str, &str, usize); 22] = [
     ("wise.csv", "EUR", PAYER, "", 0),
 ];
 
+pub(crate) fn charset_of(name: &str) -> &'static str {
+    if name == "turkey.csv" { "windows-1254" } else { "windows-1252" }
+}
+
 #[test]
 fn every_sample_export_is_parsed() {
     for (name, currency, payer, iban, pending) in SAMPLES {
         // Only the British files do not name their currency.
-        let charset = if currency == "TRY" { "windows-1254" } else { "windows-1252" };
-        let statement = read_as(charset, "GBP", sample(name)).unwrap();
+        let statement = read_as(charset_of(name), "GBP", sample(name)).unwrap();
         assert_eq!(amounts(&statement), [4_500, 123_450], "{name}");
         assert_eq!((statement.debits, statement.pending, statement.unreadable), (1, pending, vec![]), "{name}");
         let first = &statement.credits[0];
