@@ -195,10 +195,11 @@ impl OldSystem {
             2 if self.sold[at].line["order"].is_null() => json!({"order": format!("N{serial}")}),
             3 => json!({"price": format!("{serial}.00")}),
             kind => {
+                // Among equal lines, not even staff could say which ticket has got a code or is gone.
                 let is_alike = |one: &&Sold| one.buyer == buyer && one.line["place"] == self.sold[at].line["place"];
                 let is_distinct = self.sold.iter().filter(is_alike).count() == 1;
                 let line = &mut self.sold[at].line;
-                if kind == 4 && line["code"] == "" {
+                if kind == 4 && is_distinct && line["code"] == "" {
                     line["code"] = json!(format!("{}-{serial}", self.showtime));
                 } else if kind == 5 && line["place"] != "Floor" && !self.free_seats.is_empty() {
                     line["place"] = json!(self.free_seats.pop());
