@@ -35,6 +35,12 @@ beforeEach(() => {
   vi.useFakeTimers();
   [sockets, frames, statuses, asked, snapshots, gone] = [[], [], [], [], [], 0];
   answer = (index) => Promise.resolve(at(index));
+  // Most tests are about the snapshots that follow a subscription.
+  start(Promise.reject(new Error('unreachable')));
+});
+/** Starts a feed whose read beside the first socket has this answer. */
+function start(first: Promise<Snapshot>): void {
+  let reads = 0;
   feed = new Feed('sht_1', {
     open: () => {
       const socket = new Fake();
@@ -42,6 +48,7 @@ beforeEach(() => {
       return socket;
     },
     snapshot: (index) => {
+      if (!reads++) return first;
       asked.push(index);
       return answer(index);
     },
@@ -51,19 +58,62 @@ beforeEach(() => {
     onGone: () => void (gone += 1),
   });
   feed.start();
-});
+}
 afterEach(() => {
   feed.stop();
   vi.useRealTimers();
 });
 const settle = () => vi.advanceTimersByTimeAsync(0);
-const subscribed = async (index: number, epoch = 1) => {
+const opens = async () => {
   (sockets.at(-1)?.onopen as () => void)();
+  await settle();
+};
+const restart = (first: Promise<Snapshot>) => {
+  feed.stop();
+  sockets = [];
+  start(first);
+};
+const subscribed = async (index: number, epoch = 1) => {
+  await opens();
   sockets.at(-1)?.says({ subscribed: { index, epoch } });
   await settle();
 };
 
-test('it subscribes, then reads the snapshot at the index it was told', async () => {
+test('it reads the snapshot while the socket opens, and subscribes from its index', async () => {
+  let done: (s: Snapshot) => void = () => undefined;
+  restart(new Promise((resolve) => (done = resolve)));
+  await opens();
+  expect(sockets[0]?.sent).toEqual([]);
+  done(at(7));
+  await settle();
+  expect(sockets[0]?.sent).toEqual([JSON.stringify({ subscribe: { showtime: 'sht_1', from_index: 7 } })]);
+  expect([snapshots.length, statuses.at(-1)]).toEqual([1, 'connecting']);
+  sockets[0]?.says({ subscribed: { index: 7, epoch: 1 } });
+  sockets[0]?.says(frame(7, 9, []));
+  expect([asked, frames, statuses.at(-1)]).toEqual([[], [9], 'live']);
+});
+
+test('a socket that closed while the first snapshot was on its way is not used', async () => {
+  let done: (s: Snapshot) => void = () => undefined;
+  restart(new Promise((resolve) => (done = resolve)));
+  await opens();
+  sockets[0]?.close();
+  done(at(7));
+  await vi.advanceTimersByTimeAsync(1_000);
+  await subscribed(7);
+  expect([sockets.map(({ sent }) => sent.length), asked, statuses.at(-1)]).toEqual([[0, 1], [], 'live']);
+});
+
+test('a heartbeat before the subscription does not skip the frames that the node repeats', async () => {
+  restart(Promise.resolve(at(7)));
+  await opens();
+  sockets[0]?.says({ heartbeat: 9 });
+  sockets[0]?.says({ subscribed: { index: 7, epoch: 1 } });
+  sockets[0]?.says(frame(7, 9, []));
+  expect(frames).toEqual([9]);
+});
+
+test('if the first read fails, it subscribes, then reads the snapshot at the index it was told', async () => {
   await subscribed(10);
   expect(JSON.parse(sockets[0]?.sent[0] ?? '')).toEqual({ subscribe: { showtime: 'sht_1' } });
   expect([asked, feed.index, statuses.at(-1)]).toEqual([[10], 10, 'live']);

@@ -1,4 +1,4 @@
-//! Follows a showtime's seats: subscribes, reads the snapshot, applies frames in their order, and begins anew wherever
+//! Follows a showtime's seats: reads the snapshot while the socket opens, subscribes from there, applies frames in their order, and begins anew wherever
 //! one is missing. After a break it goes on from the index where it was, at whichever node. When sockets fail it asks every few seconds instead. Deliberately not here: what is done with states.
 import { type Frame, type Snapshot, readFrame } from './wire';
 
@@ -41,6 +41,9 @@ export class Feed {
   private least = 0;
   /** Whether the server left frames out. */
   private gap = false;
+  /** The read that began with the first socket. */
+  private first: Promise<Snapshot> | undefined;
+  protected isSubscribed = false;
   protected failures = 0;
   protected stopped = false;
   private socket: Socket | undefined;
@@ -50,6 +53,7 @@ export class Feed {
 
   start(): void {
     this.connect();
+    this.readFirst();
     document.addEventListener('visibilitychange', this.seen);
     addEventListener('online', this.online);
   }
@@ -83,6 +87,12 @@ export class Feed {
     }
   };
 
+  /** If this fails, the snapshot is read once the subscription stands. */
+  protected readFirst(): void {
+    this.first = this.watched.snapshot(0);
+    this.first.then((snapshot) => this.begin(snapshot)).catch(() => undefined);
+  }
+
   private connect(): void {
     if (this.stopped || this.socket) return;
     if (this.failures < FAILURES_BEFORE_POLLING) this.watched.onStatus('connecting');
@@ -91,7 +101,10 @@ export class Feed {
     socket.binaryType = 'arraybuffer';
     this.later('silence', SILENCE_MS, () => socket.close());
     this.gap = false;
-    socket.onopen = () => this.subscribe(socket);
+    const subscribe = () => {
+      if (this.socket === socket && !this.stopped) this.subscribe(socket);
+    };
+    socket.onopen = () => (this.first ? this.first.then(subscribe, subscribe) : subscribe());
     socket.onmessage = ({ data }: { data: string | ArrayBuffer }) => {
       this.later('silence', SILENCE_MS, () => socket.close());
       this.hear(data);
@@ -107,6 +120,7 @@ export class Feed {
   protected lost(socket: Socket): void {
     if (this.socket !== socket) return;
     this.socket = undefined;
+    this.isSubscribed = false;
     clearTimeout(this.timers.get('silence'));
     clearTimeout(this.timers.get('good'));
     if (this.stopped) return;
@@ -135,6 +149,7 @@ export class Feed {
     }
     const said = JSON.parse(data) as { subscribed?: { index: number; epoch: number }; resync?: object; heartbeat?: number; error?: { code: string } };
     if (said.subscribed) {
+      this.isSubscribed = true;
       this.later('good', 10_000, () => (this.failures = 0));
       const { index, epoch } = said.subscribed;
       const goesOn = !this.gap && !this.loading && epoch === this.epoch && index <= this.index;
@@ -148,7 +163,8 @@ export class Feed {
     } else if (said.error?.code === 'not-found') {
       this.stop();
       this.watched.onGone?.();
-    } else if (typeof said.heartbeat === 'number' && !this.loading) {
+    } else if (typeof said.heartbeat === 'number' && this.isSubscribed && !this.loading) {
+      // An earlier heartbeat would skip the frames that the node has yet to repeat.
       this.index = Math.max(this.index, said.heartbeat);
     }
   }

@@ -33,6 +33,9 @@
 
   let { id }: { id: string } = $props();
 
+  /** The longest that the first picture waits for the seats' states. */
+  const STATES_WAIT_MS = 100;
+
   const isSeason = untrack(() => id.startsWith('pkg_'));
   let season: SeasonSale | undefined = $state.raw();
   let event: Pick<Schemas['Event'], 'title' | 'organization' | 'images'> | undefined = $state.raw();
@@ -90,12 +93,13 @@
       // Whoever holds seats has had their turn, and may still see and change them after it.
       if (showtime.queue && (queued(id).until ?? 0) <= Date.now() && !own.hold && !own.unpaid.length)
         return go(`/q/${id}`, true);
+      // The line is idle while the page is built. The picker imports this again, and says if that fails.
+      import('$shop/seat-picker/deferred-parts').catch(() => undefined);
       const [geometry, of, access] = await Promise.all([
         given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan: showtime.plan ?? '' } } })),
         sale?.event ?? given(client.GET('/api/v1/events/{event}', { params: { path: { event: showtime.event } } })),
         loadAccess(showtime, own.hold),
       ]);
-      event = of;
       void wear(of.organization);
       const house = new House(geometry, sale?.tiers ?? access?.tiers ?? tiersOf(showtime), showtime);
       sale?.attach(house);
@@ -120,6 +124,11 @@
           ({ name }) => (venue = name),
           () => undefined,
         );
+      // Building the page keeps a phone busy for longer than a round trip, so the feed gets to subscribe first.
+      // The states of subscriptions and standing areas take another request, which is not worth waiting for.
+      if (!sale && !house.areas.length)
+        await Promise.race([live.known, new Promise((done) => setTimeout(done, STATES_WAIT_MS))]);
+      event = of;
     } catch (error) {
       problem = problemOf(error);
     }

@@ -11,7 +11,6 @@ export class SeasonFeed extends Feed {
   private wanted = 0;
   private isOutdated = false;
   private isResting = false;
-  private isSubscribed = false;
 
   constructor(
     private readonly showtimes: string[],
@@ -24,9 +23,8 @@ export class SeasonFeed extends Feed {
     for (const showtime of this.showtimes) socket.send(JSON.stringify({ subscribe: { showtime } }));
   }
 
-  protected override lost(socket: Socket): void {
-    this.isSubscribed = false;
-    super.lost(socket);
+  protected override readFirst(): void {
+    // Frames cannot bring these seats up to date, so they are only read after subscribing.
   }
 
   protected override hear(data: string | ArrayBuffer): void {
