@@ -15,7 +15,14 @@ function take(name) {
   rmSync(join(dist, name));
   return value;
 }
-writeFileSync(join(dist, 'pieces.json'), JSON.stringify(pieces(take('manifest.json'), take('texts.json'))));
+const manifest = take('manifest.json');
+writeFileSync(join(dist, 'pieces.json'), JSON.stringify(pieces(manifest, take('texts.json'))));
+// With this first line, Chromium compiles a script on another thread while it loads, instead of function by function on the
+// page's own. A banner would not do, because Vite writes its list of imports above it.
+for (const { name, file } of Object.values(manifest)) {
+  if (!['index', 'base', 'seating', 'picker'].includes(name) || !file.endsWith('.js')) continue;
+  writeFileSync(join(dist, file), `//# allFunctionsCalledOnLoad\n${readFileSync(join(dist, file), 'utf8')}`);
+}
 // The page is filled in by the server before it is sent, and the pieces are for the server alone.
 const unpacked = ['index.html', 'pieces.json'].map((name) => join(dist, name));
 for (const file of filesIn(dist)) if (!unpacked.includes(file) && !file.endsWith('.br')) pack(file, 11);

@@ -37,4 +37,6 @@
     sheet.replaceSync(':root{' + style.content.replaceAll(';', '!important;') + '}');
     document.adoptedStyleSheets = [sheet];
   }
+  // The first use of `Intl` takes a phone a tenth of a second. A page with nothing to paint yet has that to spare while its scripts load.
+  if (!style) setTimeout(function () { new Intl.DateTimeFormat().format(); });
 })();

@@ -36,7 +36,8 @@ function outline(sorted: [number, number][]): [number, number][] {
     const out: [number, number][] = [];
     for (const p of of) {
       while (out.length >= 2) {
-        const [a, b] = [out[out.length - 2] as [number, number], out[out.length - 1] as [number, number]];
+        const a = out[out.length - 2] as [number, number];
+        const b = out[out.length - 1] as [number, number];
         if ((b[0] - a[0]) * (p[1] - a[1]) - (b[1] - a[1]) * (p[0] - a[0]) > 0) break;
         out.pop();
       }
@@ -213,7 +214,7 @@ export class House {
       for (const row of own) this.turn(row.seats);
       const seats = own.flatMap((row) => row.seats);
       // Only the outermost of each row can be those of the section, and a margin around them is one around all.
-      const outermost = own.flatMap((row) => outline(row.seats.map((i) => [this.x[i] as number, this.y[i] as number])));
+      const outermost = hull(own.flatMap((row) => outline(row.seats.map((i) => [this.x[i] as number, this.y[i] as number]))));
       const around = hull(outermost.flatMap(([x, y]) => [[-1, -1], [1, -1], [1, 1], [-1, 1]].map(([dx = 0, dy = 0]) => [x + dx * margin, y + dy * margin] as [number, number])));
       const tiers = [...new Set(seats.map((i) => this.tier[i] as number))].filter((tier) => tier !== NO_TIER).sort((a, b) => a - b);
       const mean = (k: 0 | 1) => (seats.length ? seats.reduce((s, i) => s + ((k ? this.y : this.x)[i] as number), 0) / seats.length : 0);
@@ -228,7 +229,8 @@ export class House {
   private turn(row: number[]): void {
     const beside = (i: number, other: number | undefined) => (other !== undefined && Math.hypot((this.x[other] as number) - (this.x[i] as number), (this.y[other] as number) - (this.y[i] as number)) < this.pitch * 2 ? other : i);
     row.forEach((i, k) => {
-      const [a, b] = [beside(i, row[k - 1]), beside(i, row[k + 1])];
+      const a = beside(i, row[k - 1]);
+      const b = beside(i, row[k + 1]);
       this.turned[i] = Math.atan2((this.y[b] as number) - (this.y[a] as number), (this.x[b] as number) - (this.x[a] as number));
     });
   }

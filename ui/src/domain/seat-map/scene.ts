@@ -20,7 +20,10 @@ export function moveAside({ x, y }: Places, sections: number[][], pitch: number,
   const room = pitch * APART;
   const boxes = sections.map((seats) => {
     let [top, bottom] = [Infinity, -Infinity];
-    for (const i of seats) [top, bottom] = [Math.min(top, y[i] as number), Math.max(bottom, y[i] as number)];
+    for (const i of seats) {
+      top = Math.min(top, y[i] as number);
+      bottom = Math.max(bottom, y[i] as number);
+    }
     return { seats, top, bottom };
   });
   for (const small of boxes) {
@@ -32,8 +35,9 @@ export function moveAside({ x, y }: Places, sections: number[][], pitch: number,
       let [covers, by] = [false, 0];
       for (const i of small.seats) {
         for (const k of near) {
-          const [dx, dy] = [(x[k] as number) - (x[i] as number), Math.abs((y[k] as number) - (y[i] as number))];
+          const dy = Math.abs((y[k] as number) - (y[i] as number));
           if (dy >= room) continue;
+          const dx = (x[k] as number) - (x[i] as number);
           covers ||= Math.hypot(dx, dy) < pitch * COVERS;
           by = Math.max(by, dx * side + room);
         }
@@ -46,7 +50,10 @@ export function moveAside({ x, y }: Places, sections: number[][], pitch: number,
 /** The stage before the front row; none in a house whose seats are on all sides of it. */
 export function stageOf({ x, y }: Places, focal: readonly [number, number], pitch: number): Shape | undefined {
   let [left, right] = [Infinity, -Infinity];
-  for (const at of x) [left, right] = [Math.min(left, at), Math.max(right, at)];
+  for (const at of x) {
+    left = Math.min(left, at);
+    right = Math.max(right, at);
+  }
   const wide = Math.max(pitch, right - left);
   const half = Math.max(wide * HALF, Math.min(wide * HALF_MOST, pitch * HALF_LEAST));
   const [depth, curve] = [Math.min(pitch * DEPTH, half * 0.6), Math.min(pitch * CURVE, half * 0.2)];
