@@ -21,6 +21,7 @@ const FILES = {
   'festival-shop.mjs': 'festivalShop',
   'event-page.mjs': 'eventPage',
   'seats.mjs': 'seats',
+  'round-trips.mjs': 'roundTrips',
   'wheelchair.mjs': 'wheelchair',
   'time-slots.mjs': 'timeSlots',
   'paying.mjs': 'paying',

@@ -34,6 +34,7 @@
   import { reminder } from './calendar';
   import { inAddress, keepInAddress } from '$shop/events/url-state';
   import { runningTime } from '$shop/events/length';
+  import { prepareSeatPage } from '$shop/events/prepare-seat-page.svelte';
   import NextDate from '$shop/events/NextShowtimeCard.svelte';
   import Similar from '$shop/events/Similar.svelte';
   import Slots from '$shop/events/EventSlotList.svelte';
@@ -90,6 +91,7 @@
     }
   }
   onMount(() => void load());
+  prepareSeatPage(() => [...showtimes, ...chosenSlots]);
 
   /** Has the visitor's calendar say when sales begin. */
   function remind(s: Showtime, from: string): void {
