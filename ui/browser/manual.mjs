@@ -38,7 +38,21 @@ export const manual = (demo) => ({
   'docs: a programmer finds an operation in the API reference, and sends it to the node': async () => {
     const page = await visitor(DESK);
     const flaws = watch(page.context(), demo.url);
+    const listed = Promise.withResolvers();
+    await page.route('**/api-viewer.js', (route) => listed.promise.then(() => route.continue()));
     await page.goto(`${demo.url}/docs`);
+    // The list does not wait for the viewer.
+    await page.getByRole('link', { name: 'List events', exact: true }).waitFor();
+    listed.resolve();
+    await page.waitForFunction(() => window.Scalar);
+    await page.getByLabel('Search').fill('post /VOUCHERS');
+    assert.equal(await page.getByRole('link', { name: 'List events', exact: true }).count(), 0);
+    await page.getByRole('link', { name: 'Create a voucher', exact: true }).click();
+    await page.getByRole('heading', { name: 'Create a voucher' }).first().waitFor();
+    assert.equal(await page.getByText('Catalogue', { exact: true }).count(), 0, 'the viewer has only one group');
+    await page.goBack();
+    await page.getByRole('link', { name: 'Vouchers', exact: true }).click();
+    await page.getByText('Introduction', { exact: true }).first().click();
     await page.getByLabel('Bearer Token').first().fill(demo.key);
     await button(page, /Search/)
       .first()
