@@ -274,6 +274,8 @@ export const deskEntries = (demo) => ({
       await question.waitFor({ state: 'detached' });
       await focused(page, '.given input');
     }
+    await Promise.all([1, 2, 3].map(() => page.keyboard.press('Escape')));
+    await button(question, 'Go back').click();
     await dialog.getByText(/0:1\d/).waitFor({ timeout: 20_000 });
     await extended;
     await dialog.getByText(/0:2\d/).waitFor();

@@ -79,7 +79,11 @@
   }
   /** Browsers let a page refuse `cancel` only once in a row, but the key every time. */
   function onkeydown(event: KeyboardEvent): void {
-    if (event.key === 'Escape' && !event.defaultPrevented && !isAsking) askToClose(event);
+    if (event.key !== 'Escape' || event.defaultPrevented) return;
+    if (!isAsking) return askToClose(event);
+    // The question's own `close` event can come after the next key, which would then close the whole dialog.
+    event.preventDefault();
+    void carryOn();
   }
   async function carryOn(): Promise<void> {
     isAsking = false;
