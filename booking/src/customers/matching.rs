@@ -71,10 +71,11 @@ fn folded(text: &str) -> String {
 /// Whether two names have the same words, in any order. "Schäfer, Käthe" is "Käthe Schäfer", but "K. Schäfer" may be
 /// Karl.
 pub fn is_same_name(one: &str, other: &str) -> bool {
-    let words = |name: &str| {
-        name.split([' ', ',', '-']).map(folded).filter(|word| !word.is_empty()).sorted_unstable().collect::<Vec<_>>()
-    };
-    words(one) == words(other)
+    name_words(one) == name_words(other)
+}
+
+pub(crate) fn name_words(name: &str) -> Vec<String> {
+    name.split([' ', ',', '-']).map(folded).filter(|word| !word.is_empty()).sorted_unstable().collect()
 }
 
 /// Spreadsheets drop leading zeros.

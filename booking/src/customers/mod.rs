@@ -36,7 +36,7 @@ pub mod importing;
 mod index;
 pub(crate) mod linking;
 pub(crate) mod mailed_links;
-mod matching;
+pub(crate) mod matching;
 pub(crate) mod merging;
 pub mod refusals;
 pub mod separating;

@@ -122,8 +122,8 @@ pub(super) struct Import {
     pub(super) views: Vec<ShowtimeView>,
     /// Line indexes with their findings.
     pub(super) findings: Vec<(usize, LineIssue)>,
-    /// A description of the earlier ticket that a finding is about, by the index of its line.
-    pub(super) earlier_tickets: HashMap<usize, String>,
+    /// A description of the earlier ticket that a finding is about.
+    pub(super) earlier_tickets: BTreeMap<(usize, LineIssue), String>,
 }
 
 /// Caches the showtimes and seat indexes that lines are matched against.
@@ -305,7 +305,7 @@ impl Import {
         let showtimes = views.iter().map(at).collect();
         let source = body.source.clone();
         let command = ImportOrders { organization, first, source, showtimes, orders, completions: Added(None) };
-        Self { command, sources, views, findings, earlier_tickets: HashMap::new() }
+        Self { command, sources, views, findings, earlier_tickets: BTreeMap::new() }
     }
 
     pub(super) fn tickets(&self) -> impl Iterator<Item = (&ImportOrder, &ImportTicket, &Source)> {

@@ -3,7 +3,7 @@
 //! A ticket with a known code, or on an unchanged line, is recognised by its hash. Each of the others is compared with
 //! the imported tickets of its event that the file does not list. It is one of them if the place is the same and
 //! nothing about the buyer has been contradicted. If the two merely have something in common, staff are asked. Two
-//! codes are always two tickets.
+//! codes are two tickets, unless staff say otherwise of one buyer's standing places.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -82,13 +82,18 @@ impl Identity {
         let details = self.buyer.iter().enumerate().filter(|(_, text)| !text.is_empty());
         let seat = self.is_seat.then_some(Clue::Seat(self.showtime, &self.place));
         let area = (!self.is_seat).then_some(Clue::Area(self.showtime, &self.place));
-        seat.into_iter().chain(details.map(|(nth, text)| Clue::Buyer(self.event, nth, text))).chain(area)
+        let has_buyer = details.clone().next().is_some();
+        let buyer_in_area =
+            area.filter(|_| has_buyer).map(|_| Clue::BuyerInArea(self.showtime, &self.place, &self.buyer));
+        let details = details.map(|(nth, text)| Clue::Buyer(self.event, nth, text));
+        seat.into_iter().chain(buyer_in_area).chain(details).chain(area)
     }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Clue<'a> {
     Seat(ShowtimeId, &'a str),
+    BuyerInArea(ShowtimeId, &'a str, &'a [String; 3]),
     Buyer(EventId, usize, &'a str),
     Area(ShowtimeId, &'a str),
 }
@@ -241,7 +246,9 @@ impl<'a> Matching<'a> {
                 // Another order number needs more than the area in common, or than the buyer of another seat.
                 let is_weak = matches!(clue, Clue::Area(..)) || (own.is_seat && matches!(clue, Clue::Buyer(_, 1.., _)));
                 let is_other_order = has_number && own.has_number() && is_weak;
-                let is_excluded = is_other_order || (has_code && own.has_code());
+                // A seat with another code is refused as taken, but nothing would stop a standing place.
+                let is_other_code = has_code && own.has_code() && !matches!(clue, Clue::BuyerInArea(..));
+                let is_excluded = is_other_order || is_other_code;
                 let all = suspects.get_mut(&(clue, has_code, has_number)).filter(|_| !is_excluded)?;
                 while all.pop_if(|at| self.found.contains(at)).is_some() {}
                 all.last().copied()
@@ -262,14 +269,15 @@ fn completions(
 ) -> Vec<ImportCompletion> {
     let mut by_order: BTreeMap<OrderId, Vec<(&Listed, &Earlier<'_>)>> = BTreeMap::new();
     for one in listed {
-        if let Verdict::Same(at) = one.verdict
+        if let Verdict::Same(at) | Verdict::Answered(at) = one.verdict
             && let Some(old) = earlier.get(at)
         {
             by_order.entry(old.order.id).or_default().push((one, old));
         }
     }
     let completion = |(order, pairs): (OrderId, Vec<(&Listed, &Earlier<'_>)>)| {
-        let with_new_code = pairs.iter().filter(|(one, old)| one.identity.has_code() && !old.identity.has_code());
+        let with_new_code =
+            pairs.iter().filter(|(one, old)| one.identity.has_code() && one.identity.hash != old.identity.hash);
         let codes: Vec<_> = with_new_code.map(|(one, old)| (old.nth, one.identity.hash)).collect();
         // A buyer who is named on only some of an order's lines must not get the tickets of the others.
         let whole = pairs.iter().map(|(one, _)| one.order).all_equal_value().ok();
@@ -318,8 +326,7 @@ pub(super) fn recognise(state: &State, import: &mut Import, lines: &[LineBody]) 
         } else {
             ticket.code = old.identity.hash;
             source.earlier = Some(old.order.id);
-            let is_first = reported.insert(old.order.id);
-            let is_other_buyer = is_first && one.identity.contradicts(&old.identity);
+            let is_other_buyer = one.identity.contradicts(&old.identity) && reported.insert(old.order.id);
             import.findings.extend(is_other_buyer.then_some((one.line, LineIssue::BuyerChanged)));
             // Only staff know which of the two systems has the right seat.
             let is_moved = (one.identity.showtime, &one.identity.place) != (old.identity.showtime, &old.identity.place);
@@ -327,7 +334,7 @@ pub(super) fn recognise(state: &State, import: &mut Import, lines: &[LineBody]) 
         };
         if let Some(issue) = issue {
             import.findings.push((one.line, issue));
-            import.earlier_tickets.extend(old.description(state).map(|text| (one.line, text)));
+            import.earlier_tickets.extend(old.description(state).map(|text| ((one.line, issue), text)));
         }
     }
 }

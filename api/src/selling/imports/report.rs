@@ -29,7 +29,7 @@ struct FindingJson {
     /// tickets with one code), `owes_more` (than the tickets cost), and `owes_changed`, `buyer_changed` or
     /// `place_changed` (an order that was imported before says otherwise, and stays as it is).
     why: &'static str,
-    /// The value in the line that the finding is about.
+    /// The value in the line that the finding is about. For `maybe_known` and `place_changed`, the earlier ticket.
     says: String,
     /// True for a warning: the ticket can still be imported.
     fits: bool,
@@ -102,9 +102,8 @@ impl ImportJson {
         listed.sort_unstable();
         let finding = |(nth, issue): (usize, LineIssue)| {
             let line = lines.get(nth)?;
-            let is_about_earlier = matches!(issue, LineIssue::MaybeKnown | LineIssue::PlaceChanged);
-            let earlier = import.earlier_tickets.get(&nth).filter(|_| is_about_earlier);
-            let says = earlier.cloned().unwrap_or_else(|| issue.offending_value(line));
+            let says =
+                import.earlier_tickets.get(&(nth, issue)).cloned().unwrap_or_else(|| issue.offending_value(line));
             Some(FindingJson { line: line.line, why: issue.name(), says, fits: issue.is_warning() })
         };
         let list_priced =

@@ -104,6 +104,44 @@ async fn a_corrected_name_on_a_known_ticket_is_pointed_out() {
 }
 
 #[tokio::test]
+async fn a_corrected_address_on_a_later_line_of_an_order_is_pointed_out() {
+    let house = ImportFixture::start().await;
+    let mut lines = [house.ticket(2, "", "1-1", "C1"), house.ticket(3, "", "1-2", "C2")];
+    assert_eq!(house.import(&json!({}), &lines).await.expect(200)["orders"], 1);
+    lines[1]["email"] = json!("cy@example.org");
+    assert_eq!(findings(&house.import(&json!({}), &lines).await.expect(200)), json!([[3, "buyer_changed"]]));
+}
+
+/// To a later file, the hashes that version 0.6 stored for tickets without a code are such other codes too.
+#[tokio::test]
+async fn another_code_for_a_buyers_standing_place_is_asked_about() {
+    let house = ImportFixture::start().await;
+    let coded = |name, code| with(house.line(2, name, "Floor"), &json!({"code": code}));
+    house.counts(&[coded("Ga Two", "WRONG")]).await;
+    assert_eq!(house.counts(&[coded("Hal Three", "OTHER")]).await, [1, 0, 0]);
+    let preview = house.import(&json!({"preview": true}), &[coded("Ga Two", "RIGHT")]).await.expect(200);
+    assert_eq!(findings(&preview)[0], json!([2, "maybe_known"]));
+    assert_eq!(house.counts(&[with(coded("Ga Two", "RIGHT"), &json!({"is_new": false}))]).await, [0, 1, 1]);
+    assert_ne!(house.scan("WRONG").await["verdict"], "admitted");
+    assert_eq!(house.scan("RIGHT").await["verdict"], "admitted");
+    assert_eq!(house.counts(&[coded("Ga Two", "RIGHT"), coded("Ga Two", "MORE")]).await, [1, 1, 0]);
+}
+
+#[tokio::test]
+async fn another_performance_on_a_known_ticket_is_pointed_out_while_it_is_valid() {
+    let house = ImportFixture::start().await;
+    let line = house.ticket(2, "A1", "1-1", "C1");
+    house.counts(std::slice::from_ref(&line)).await;
+    let other_date = house.add_showtime(&house.fixture.event, "2099-01-02T19:00:00Z").await;
+    let moved = [with(line, &json!({"showtime": other_date}))];
+    assert_eq!(findings(&house.import(&json!({}), &moved).await.expect(200)), json!([[2, "place_changed"]]));
+    let order = id(&get(&house.node, "orders").await["items"][0]);
+    call(&house.node, "POST", &format!("orders/{order}/refunds"), &json!({})).await.expect(201);
+    let report = house.import(&json!({}), &moved).await.expect(200);
+    assert_eq!(json!([report["tickets"], findings(&report)]), json!([0, []]));
+}
+
+#[tokio::test]
 async fn another_seat_on_a_known_ticket_is_pointed_out() {
     let house = ImportFixture::start().await;
     house.counts(&[house.ticket(2, "A1", "1-1", "C1")]).await;

@@ -163,6 +163,23 @@ async fn gift_vouchers_and_credit_arrive_with_their_balances_once() {
 }
 
 #[tokio::test]
+async fn credit_without_a_code_is_not_given_again_after_a_corrected_address_or_an_erasure() {
+    let node = &Node::start().await;
+    let credit = |name, email| json!({"balance": euros(300), "customer": {"name": name, "emails": [email]}});
+    let import =
+        async |rows: &[Value]| call(node, "POST", "gift-voucher-imports", &json!({"vouchers": rows})).await.expect(200);
+    let ada = credit("Ada Low", "ada@example.org");
+    import(std::slice::from_ref(&ada)).await;
+    let customer = get(node, "customers").await["items"][0].take();
+    let corrected = import(&[credit("Ada Low", "ada.low@example.org"), credit("Ben Oak", "ben@example.org")]).await;
+    assert_eq!(outcomes(&corrected), ["gift-maybe-imported", "created"]);
+    let erasures = format!("organizations/{}/erasures", node.cluster.state().organizations().next().unwrap().id);
+    call(node, "POST", &erasures, &json!({"customer": customer["id"]})).await.expect(200);
+    assert_eq!(outcomes(&import(&[ada]).await), ["gift-maybe-imported"]);
+    assert_eq!(get(node, "gift-vouchers").await["items"].as_array().unwrap().len(), 2);
+}
+
+#[tokio::test]
 async fn a_name_is_enough_with_a_membership_number_or_a_seat() {
     let node = &Node::start().await;
     let season = Season::create(node, &Fixture::build(node).await).await;

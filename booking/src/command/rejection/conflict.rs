@@ -334,4 +334,5 @@ reasons! {
     GiftBalanceDiffers => "this gift voucher was imported before, with another balance",
     SaleWithoutTill => "this payment was recorded without a till, so it cannot become cash: make it unpaid, and record \
         the cash as a new payment in your till",
+    GiftMaybeImported => "this balance was imported before, for somebody of this name or somebody who has been erased",
 }

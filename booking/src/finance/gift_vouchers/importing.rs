@@ -6,11 +6,12 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::gift_changes::{self, GiftAction};
+use super::gift_changes::{self, GiftAction, GiftState};
 use super::{Gift, check_new, create, credit, shop};
 use crate::command::rejection::{Conflict, Rejection, Violation};
 use crate::command::{Actor, ImportGift, ImportGifts, text};
 use crate::customers::importing;
+use crate::customers::matching::name_words;
 use crate::finance::books::ledger::{Posting, PostingKind, post};
 use crate::finance::books::require_organization;
 use crate::finance::books::tenders::{Method, Tender};
@@ -33,6 +34,23 @@ struct Import {
     listed: BTreeSet<GiftId>,
     /// Each customer's credit from earlier imports that had no code, and that no row has been recognised as yet.
     credits: BTreeMap<CustomerId, Vec<Arc<Gift>>>,
+    by_name: CreditByName,
+}
+
+/// The credit from earlier imports that had no code, by its amount and the words of its customer's name. A customer
+/// who has been erased has none.
+type CreditByName = BTreeMap<(i64, Vec<String>), Vec<GiftId>>;
+
+fn credit_by_name(state: &State, organization: OrganizationId) -> CreditByName {
+    let mut all = CreditByName::new();
+    let imported = state.gifts_before(organization, GiftId(u128::MAX));
+    for gift in imported.filter(|gift| *gift.imported_with_code == Some(false) && gift.state() != GiftState::Voided) {
+        let name = gift.customer.and_then(|id| state.customer(id)).map_or_default(|one| name_words(&one.details.name));
+        if gift.customer.is_none() || !name.is_empty() {
+            all.entry((gift.amount, name)).or_default().push(gift.id);
+        }
+    }
+    all
 }
 
 impl Import {
@@ -50,6 +68,15 @@ impl Import {
         });
         let same = unlisted.iter().position(|gift| gift.amount == row.balance.amount);
         same.map(|at| unlisted.remove(at)).or_else(|| unlisted.pop())
+    }
+
+    /// Whether an earlier import may have made credit of a row whose customer has been erased, or had another address.
+    fn is_doubtful(&mut self, row: &ImportGift) -> bool {
+        let Some(customer) = row.customer.as_ref().filter(|_| !row.had_code) else { return false };
+        [name_words(&customer.details.name), Vec::new()].into_iter().any(|name| {
+            let Some(suspects) = self.by_name.get_mut(&(row.balance.amount, name)) else { return false };
+            std::iter::from_fn(|| suspects.pop()).any(|gift| !self.listed.contains(&gift))
+        })
     }
 
     fn row(&mut self, state: &mut State, cx: &mut Context, row: &ImportGift) -> Result<GiftOutcome, Rejection> {
@@ -79,6 +106,9 @@ impl Import {
                 Err(Conflict::GiftBalanceDiffers.into())
             };
         }
+        if self.is_doubtful(row) {
+            return Err(Conflict::GiftMaybeImported.into());
+        }
         check_new(state, organization, gift)?;
         let owner = person.map(|(person, recognised)| importing::complete(state, cx, organization, person, recognised));
         let owner = owner.transpose()?.map(|(id, _)| id);
@@ -105,6 +135,8 @@ pub(crate) fn import(
 ) -> Result<Box<[GiftOutcome]>, Rejection> {
     require_organization(state, c.organization)?;
     text::count("vouchers", c.rows.len(), 0, limits::IMPORTED_GIFTS_MAX)?;
-    let mut import = Import { organization: c.organization, by, listed: BTreeSet::new(), credits: BTreeMap::new() };
+    let by_name = credit_by_name(state, c.organization);
+    let mut import =
+        Import { organization: c.organization, by, listed: BTreeSet::new(), credits: BTreeMap::new(), by_name };
     Ok(c.rows.iter().map(|row| import.row(state, cx, row).unwrap_or_else(GiftOutcome::Refused)).collect())
 }
