@@ -215,7 +215,7 @@ pub mod selling {
             pub use crate::selling::queues::draw::{CACHE_TTL_MS, DrawCache, positions, seed_hash};
         }
         pub mod pacing {
-            pub use crate::selling::queues::pacing::refresh_seconds;
+            pub use crate::selling::queues::pacing::{highest_rate, refresh_seconds};
         }
         pub mod rates {
             pub use crate::selling::queues::rates::{

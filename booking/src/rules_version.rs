@@ -272,3 +272,5 @@ pub const LOST_DONATIONS: u32 = 13;
 pub const BANK_CHARSETS: u32 = 13;
 /// An import brings debts, gift vouchers and people who have only a name, and completes its earlier orders.
 pub const WHOLE_IMPORTS: u32 = 13;
+/// A queue learns how soon admitted people hold seats, and keeps none for those who will not come.
+pub const QUEUE_TURNOUT: u32 = 13;

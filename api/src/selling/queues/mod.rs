@@ -216,13 +216,16 @@ struct QueueSnapshot {
     members_phase: Phase,
     /// How many more people are likely to get seats.
     enough_for: u32,
+    highest_rate: u32,
 }
 
 impl QueueSnapshot {
     fn new(app: &App, state: &State, id: ShowtimeId, queue: &Queue) -> Self {
         let now_ms = app.now_ms();
         let [phase, members_phase] = Line::ALL.map(|line| state.line_phase(id, line, now_ms));
-        Self { now_ms, phase, members_phase, enough_for: state.people_servable(id, queue) }
+        let provider = pacing::provider_limit(app, state, id);
+        let highest_rate = pacing::highest_rate(&queue.settings, queue.admission_rate(), provider);
+        Self { now_ms, phase, members_phase, enough_for: state.people_servable(id, queue), highest_rate }
     }
 }
 
@@ -233,7 +236,7 @@ fn ticket_view(
     holder: &TicketHolder,
     token: String,
 ) -> TicketJson {
-    let QueueSnapshot { now_ms, phase, members_phase, enough_for } = snapshot;
+    let QueueSnapshot { now_ms, phase, members_phase, enough_for, .. } = snapshot;
     let number = holder.ticket.number;
     let phase = if number.line == Line::Members { members_phase } else { phase };
     let (ticket_state, ahead, until) = match holder.status(state, queue, now_ms) {
@@ -290,6 +293,7 @@ fn queue_view(
     let opens_ms = showtime.details.on_sale_from_ms;
     let presales = showtime.details.presales();
     let presale_ms = showtime.details.first_presale_ms().filter(|ms| Some(*ms) < opens_ms);
+    let ahead = ticket.as_ref().and_then(|ticket| ticket.ahead);
     QueueJson {
         state: snapshot.phase.into(),
         members_state: presale_ms.map(|_| snapshot.members_phase.into()),
@@ -307,7 +311,7 @@ fn queue_view(
             public: queue.line(Line::Public).drawn,
             members: queue.line(Line::Members).drawn,
         },
-        refresh_seconds: pacing::refresh_seconds(&queue.settings, ticket.as_ref().and_then(|ticket| ticket.ahead)),
+        refresh_seconds: pacing::refresh_seconds(&queue.settings, snapshot.highest_rate, ahead),
         ticket,
     }
 }

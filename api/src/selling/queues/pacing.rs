@@ -14,7 +14,7 @@ use booking::{Added, State, rules_version};
 use futures_util::future::join_all;
 use tokio::time::{Instant, sleep_until};
 
-use super::rates::{ProviderLimit, QueueLoad, Rates, Service};
+use super::rates::{ProviderLimit, QueueLoad, Rates, START_RATE, Service};
 use crate::app::{App, idempotent_node_request};
 use crate::operations::cluster::ping_node;
 
@@ -31,17 +31,25 @@ const TASKS_MAX: usize = 10_000;
 const REFRESH_S: u32 = 10;
 const REFRESH_MIN_S: u32 = 2;
 const REFRESH_MAX_S: u32 = 60;
+/// Nodes that hold a queue back are not expected to serve more than this many times as many people soon.
+const RISE_MAX: u32 = 3;
+
+/// The most people a minute that a queue could admit before those who wait have asked again. Staff may raise its pace
+/// meanwhile, but that has no effect while the provider or the nodes are the limit.
+pub fn highest_rate(settings: &Settings, rate: u32, provider: Option<ProviderLimit>) -> u32 {
+    let of_nodes = (rate < settings.rate_per_minute).then(|| rate.max(START_RATE) * RISE_MAX);
+    of_nodes.into_iter().chain(provider.map(ProviderLimit::highest_rate)).fold(ADMISSION_RATE_MAX, u32::min)
+}
 
 /// The seconds until somebody should ask again. `ahead` is `None` unless they are waiting with a position.
-pub fn refresh_seconds(settings: &Settings, ahead: Option<u32>) -> u32 {
+pub fn refresh_seconds(settings: &Settings, highest_rate: u32, ahead: Option<u32>) -> u32 {
     // Nobody must sleep through their turn.
     let usual = REFRESH_S.min((settings.window_ms / 4_000) as u32).max(REFRESH_MIN_S);
     let Some(ahead) = ahead else { return usual };
-    let shortest_wait_s = |rate_per_minute: u32| ahead.saturating_mul(60) / rate_per_minute.max(1);
-    // People far back ask less often, because polls take CPU time away from sales. Staff may change the settings
-    // meanwhile, so the pause must end before the turn could come at any pace.
-    let longest = shortest_wait_s(ADMISSION_RATE_MAX).clamp(usual, REFRESH_MAX_S);
-    (shortest_wait_s(settings.rate_per_minute) / 2).clamp(REFRESH_MIN_S, longest)
+    let wait_s = |rate_per_minute: u32| ahead.saturating_mul(60) / rate_per_minute.max(1);
+    // People far back ask less often, because polls take CPU time away from sales. Pages add up to a tenth.
+    let before_turn_s = (wait_s(highest_rate) * 9 / 10).min(REFRESH_MAX_S);
+    (wait_s(settings.rate_per_minute) / 2).clamp(REFRESH_MIN_S, usual).max(before_turn_s)
 }
 
 /// `None` if the provider has no limit, or nothing is paid.
@@ -79,20 +87,12 @@ fn loads(app: &App, state: &State, now_ms: u64, nodes: Service) -> Vec<QueueLoad
     let loads = state.queues().filter_map(|(id, queue)| {
         let showtime =
             state.showtime(id).filter(|showtime| queue.settings.is_on && now_ms < showtime.sales_end_ms())?;
-        let demand = state.queue_demand(id, queue, now_ms);
+        let load = QueueLoad::new(state, id, queue, provider_limit(app, state, id), now_ms);
         let mut is_provider_slow = || {
             let counts = slow.get_or_insert_with(|| slow_pages(state, now_ms));
             counts.get(&account_of(state, showtime.organization)).is_some_and(|count| *count >= SLOW_PAGES.0)
         };
-        Some(QueueLoad {
-            showtime: id,
-            rate: queue.admission_rate(),
-            configured_rate: queue.settings.rate_per_minute,
-            demand,
-            service: if demand > 0 && is_provider_slow() { Service::Slow } else { nodes },
-            provider: provider_limit(app, state, id),
-            buyers_percent: if demand > 0 { state.buyers_percent(id, queue, now_ms) } else { 100 },
-        })
+        Some(QueueLoad { service: if load.demand > 0 && is_provider_slow() { Service::Slow } else { nodes }, ..load })
     });
     loads.collect()
 }

@@ -6,17 +6,19 @@
 
 use std::collections::BTreeMap;
 
+use booking::State;
 use booking::finance::merchants::AccountId;
 use booking::ids::ShowtimeId;
+use booking::selling::queues::Queue;
 
 /// Any cluster can serve this many people a minute.
-pub const START_RATE: u32 = 6_000;
+pub const START_RATE: u32 = 3_000;
 /// A queue never stands still, so that it shows when things are quick again.
 pub const LOWEST_RATE: u32 = 60;
 /// Buyers come at random moments, so they would wait for a provider that is used to its limit.
-const PROVIDER_USE_PERCENT: u32 = 92;
+const PROVIDER_USE_PERCENT: u32 = 94;
 /// If fewer people seem to buy, a change in their mood could overrun the provider.
-const BUYERS_PERCENT_MIN: u32 = 50;
+const BUYERS_PER_MILLE_MIN: u32 = 500;
 
 /// The limit of the account that a queue's buyers pay to.
 #[derive(Debug, Clone, Copy)]
@@ -30,6 +32,11 @@ impl ProviderLimit {
     /// The orders a minute that the provider takes without delay.
     pub(super) const fn usable_per_minute(self) -> u32 {
         self.orders_per_second * 60 * PROVIDER_USE_PERCENT / 100
+    }
+
+    /// The most people a minute that a queue admits for this account, however few of them buy.
+    pub(super) const fn highest_rate(self) -> u32 {
+        self.usable_per_minute() * 1_000 / BUYERS_PER_MILLE_MIN
     }
 }
 
@@ -52,7 +59,23 @@ pub struct QueueLoad {
     pub demand: u32,
     pub service: Service,
     pub provider: Option<ProviderLimit>,
-    pub buyers_percent: u32,
+    pub buyers_per_mille: u32,
+}
+
+impl QueueLoad {
+    /// While the service is quick.
+    pub fn new(state: &State, id: ShowtimeId, queue: &Queue, provider: Option<ProviderLimit>, now_ms: u64) -> Self {
+        let demand = state.queue_demand(id, queue, now_ms);
+        Self {
+            showtime: id,
+            rate: queue.admission_rate(),
+            configured_rate: queue.settings.rate_per_minute,
+            demand,
+            service: Service::Quick,
+            provider,
+            buyers_per_mille: if demand > 0 { state.buyers_per_mille(queue, now_ms) } else { 1_000 },
+        }
+    }
 }
 
 #[derive(Debug, Default)]
@@ -75,11 +98,11 @@ impl Rates {
         let rate_of = |queue: &QueueLoad| {
             let mut rate = self.try_rate(queue, earlier.get(&queue.showtime).copied()).min(queue.configured_rate);
             if let Some((left, sharing)) = queue.provider.and_then(|limit| accounts.get_mut(&limit.account)) {
-                let percent = queue.buyers_percent.max(BUYERS_PERCENT_MIN);
+                let buyers_per_mille = queue.buyers_per_mille.max(BUYERS_PER_MILLE_MIN);
                 // An idle queue's rate does not follow the others, since each change takes a command.
                 let share = if queue.demand > 0 { *left / *sharing } else { *left };
-                rate = rate.min(share * 100 / percent).max(1);
-                *left = left.saturating_sub(rate.min(queue.demand) * percent / 100);
+                rate = rate.min(share * 1_000 / buyers_per_mille).max(1);
+                *left = left.saturating_sub(rate.min(queue.demand) * buyers_per_mille / 1_000);
                 *sharing -= u32::from(queue.demand > 0);
             }
             (queue.showtime, rate)
@@ -107,7 +130,7 @@ impl Rates {
         let percent = match trouble_at {
             _ if demand < rate => 0,
             Some(at) if rate >= at / 2 => 3,
-            Some(_) | None => 25,
+            Some(_) | None => 15,
         };
         let grown = rate + (rate * percent).div_ceil(100);
         if trouble_at.is_some() { grown } else { grown.max(START_RATE) }

@@ -88,7 +88,8 @@ pub(crate) fn try_respond(app: &App, request: &Parts) -> Option<Response> {
     drop(state);
     let mut body = Vec::with_capacity(common.json_prefix.len() + TICKET_BYTES);
     body.extend_from_slice(&common.json_prefix);
-    serde_json::to_writer(&mut body, &pacing::refresh_seconds(&queue.settings, ticket.ahead)).ok()?;
+    let refresh_seconds = pacing::refresh_seconds(&queue.settings, common.snapshot.highest_rate, ticket.ahead);
+    serde_json::to_writer(&mut body, &refresh_seconds).ok()?;
     body.extend_from_slice(b",\"ticket\":");
     serde_json::to_writer(&mut body, &ticket).ok()?;
     body.push(b'}');

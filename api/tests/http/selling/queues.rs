@@ -445,13 +445,13 @@ async fn a_queue_keeps_below_the_providers_limit_and_staff_see_that_before_the_s
     let provider = api::payments::Payments { orders_per_second: Some(1), ..crate::finance::payments::mock_provider() };
     let room = QueueFixture::with_provider(json!({"enabled": true, "pace": 50}), Some(provider)).await;
     assert_eq!(room.configure(json!({"enabled": true, "pace": 50})).await["provider_pace"], Value::Null);
-    assert_eq!(room.configure(json!({"enabled": true, "pace": 60_000})).await["provider_pace"], 55);
+    assert_eq!(room.configure(json!({"enabled": true, "pace": 60_000})).await["provider_pace"], 56);
     join_all((0..20).map(async |nth| room.join(&[], &visitor(nth)).await.expect(200))).await;
     room.advance_until_admitted(10 * MINUTE_MS, 1).await;
     let control = room.node.staff("GET", &room.path("/queue/settings"), &Value::Null).await.expect(200);
     assert_eq!(
         (&control["admitted"], &control["health"]),
         (&json!(2), &json!(1)),
-        "three seconds' worth at 55 a minute"
+        "three seconds' worth at 56 a minute"
     );
 }

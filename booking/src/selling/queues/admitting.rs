@@ -11,6 +11,7 @@ use crate::command::rejection::{Rejection, Resource};
 use crate::ids::ShowtimeId;
 use crate::limits;
 use crate::selling::holds;
+use crate::selling::queues::turnout::Turnout;
 use crate::selling::queues::{Line, LineProgress, Phase, Queue, purging};
 use crate::state::{Context, State};
 
@@ -19,9 +20,6 @@ const MINUTE_MS: u64 = 60_000;
 const CATCH_UP_MS: u64 = 2_000;
 /// Admissions within this time are merged into one batch.
 const BATCH_MS: u64 = 1_000;
-/// How long seats are budgeted for an admitted person who has not held any yet. People who have left must not hold up
-/// the line for a whole admission window.
-const CHOOSING_TIME_MS: u64 = 180_000;
 /// A hold is expected to lapse once it has less than this time left. Counting its places as available any earlier would
 /// admit more people than there are seats, and then the quickest would win, not the first in line.
 const LAPSING_MS: u64 = 20_000;
@@ -31,10 +29,6 @@ const LAPSING_MAX: usize = 1_000;
 const SAMPLE_INTERVAL_MS: u64 = 150_000;
 /// A queue that has admitted nobody for this long has no demand.
 const IDLE_MS: u64 = 10_000;
-/// The share of buyers is measured on up to this many of a line's latest people. Fewer would make it waver.
-const BUYER_SAMPLE_MAX: u64 = 2_000;
-/// This many buyers are added to that sample, so that its first few people do not decide.
-const BUYER_SAMPLE_PRIOR: u64 = 50;
 
 /// People who were admitted together. The record's key has their line and their first position.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -160,12 +154,6 @@ fn lapsing_places(state: &State, id: ShowtimeId, now_ms: u64) -> u32 {
     holds.take_while(|hold| hold.expires_at_ms <= now_ms + LAPSING_MS).map(|hold| hold.places.count()).sum()
 }
 
-impl AdmissionBatch {
-    fn is_choosing(&self, now_ms: u64) -> bool {
-        now_ms < self.until_ms.min(self.at_ms + CHOOSING_TIME_MS)
-    }
-}
-
 /// How many people can be admitted now.
 fn admissible(state: &State, id: ShowtimeId, now_ms: u64) -> u32 {
     let Some(queue) = state.queue(id) else { return 0 };
@@ -188,15 +176,8 @@ fn ready(state: &State, id: ShowtimeId, queue: &Queue, now_ms: u64) -> u32 {
     let free = state.free_for_sale(id);
     let supply = 10 * u64::from(free + free.min(lapsing_places(state, id, now_ms)));
     let party = state.party_size_tenths(id, queue);
-    let expected_demand = |line: Line| -> u64 {
-        let recent = state.admission_batches(queue, line, u32::MAX).take_while(|(_, batch)| batch.is_choosing(now_ms));
-        let open = recent.map(|(first, batch)| {
-            let taken = state.taken_by_batch(queue, line, first);
-            (u64::from(batch.last - first + 1) * party).saturating_sub(10 * u64::from(taken))
-        });
-        open.sum()
-    };
-    let by_seats = supply.saturating_sub(Line::ALL.into_iter().map(expected_demand).sum()).div_ceil(party);
+    let kept = Turnout::new(state, queue, now_ms).places_to_keep(party);
+    let by_seats = supply.saturating_sub(kept).div_ceil(party);
     by_seats.min(waiting.into()) as u32
 }
 
@@ -273,28 +254,13 @@ impl State {
         ready(self, showtime, queue, now_ms).saturating_mul(60).max(admitting)
     }
 
-    /// The percentage of admitted people who take seats, among those who have had time to choose. It is 100 until there
-    /// are any.
-    pub fn buyers_percent(&self, showtime: ShowtimeId, queue: &Queue, now_ms: u64) -> u32 {
-        let party = self.party_size_tenths(showtime, queue);
-        let (mut people, mut places) = (0, 0);
-        for line in Line::ALL {
-            let batches = self.admission_batches(queue, line, u32::MAX);
-            let enough = people + BUYER_SAMPLE_MAX;
-            for (first, batch) in batches.skip_while(|(_, batch)| batch.is_choosing(now_ms)) {
-                people += u64::from(batch.last - first + 1);
-                places += u64::from(self.taken_by_batch(queue, line, first));
-                if people >= enough {
-                    break;
-                }
-            }
-        }
-        let buyers = 10 * places / party + BUYER_SAMPLE_PRIOR;
-        (100 * buyers).div_ceil(people + BUYER_SAMPLE_PRIOR).min(100) as u32
+    /// Of a thousand people whom a queue admits, how many order.
+    pub fn buyers_per_mille(&self, queue: &Queue, now_ms: u64) -> u32 {
+        Turnout::new(self, queue, now_ms).buyers_per_mille()
     }
 
     /// The batches that start at or before a position, newest first, each with its first position.
-    fn admission_batches(
+    pub(super) fn admission_batches(
         &self,
         queue: &Queue,
         line: Line,

@@ -13,10 +13,12 @@ use crate::identity::api_keys::Scope;
 use crate::ids::{HoldId, ShowtimeId};
 use crate::selling::holds::{Hold, HoldState};
 use crate::selling::orders::Order;
+use crate::selling::queues::turnout::Stage;
 use crate::selling::queues::{Line, Queue};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::Index;
+use crate::{Added, rules_version};
 
 /// A prior for the average party size, as (people, places). It is added to the observed counts, so that the first few
 /// holds do not skew the average.
@@ -39,6 +41,18 @@ pub struct Claim {
     pub places: u32,
     /// Whether the hold has become an order.
     pub is_ordered: bool,
+    /// Like the next, the seconds since the admission.
+    pub held_after_s: Added<u16, 13>,
+    pub ordered_after_s: Added<u16, 13>,
+}
+
+impl Claim {
+    /// `None` for a partner, and once the batch has been purged.
+    fn seconds_since_admission(&self, state: &State, now_ms: u64) -> Option<u16> {
+        let (line, _, first) = self.admission.filter(|_| state.follows(rules_version::QUEUE_TURNOUT))?;
+        let batch = state.queues.batches.get(&(self.serial, line, first))?;
+        u16::try_from(now_ms.saturating_sub(batch.at_ms) / 1_000).ok()
+    }
 }
 
 /// The counters that are kept for each queue.
@@ -52,6 +66,10 @@ enum Counter {
     Buyers,
     Position(Line, u32),
     Batch(Line, u32),
+    /// The claims of a batch that have reached a stage.
+    Reached(Stage, Line, u32),
+    /// The claims that have reached a stage this many seconds after their admission.
+    Delay(Stage, u16),
 }
 
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -73,7 +91,8 @@ impl Index<Claim> for ClaimIndex {
         (hold, **claim)
     }
 
-    fn set(&mut self, &(hold, Claim { serial, admission, places, is_ordered }): &Self::Entry, present: bool) {
+    fn set(&mut self, &(hold, claim): &Self::Entry, present: bool) {
+        let Claim { serial, admission, places, is_ordered, held_after_s, ordered_after_s } = claim;
         self.holds.set((serial, hold), (), present);
         // Returns whether the counter was zero before, or is zero now.
         let mut add = |counter: Counter, count: u32| {
@@ -90,6 +109,13 @@ impl Index<Claim> for ClaimIndex {
             add(Counter::Batch(line, batch), places);
             if add(Counter::Position(line, position), places) {
                 add(Counter::Buyers, 1);
+            }
+            let ordered = is_ordered.then_some((Stage::Order, ordered_after_s));
+            for (stage, after_s) in std::iter::once((Stage::Hold, held_after_s)).chain(ordered) {
+                add(Counter::Reached(stage, line, batch), 1);
+                if let Some(after_s) = *after_s {
+                    add(Counter::Delay(stage, after_s), 1);
+                }
             }
         } else {
             add(Counter::Partners, places);
@@ -114,7 +140,11 @@ pub(crate) fn allowance(
     let Some(queue) = state.queue(showtime.id).filter(|queue| queue.settings.is_on) else { return Ok(None) };
     let (serial, counters) = (queue.serial, state.queues.claims.index());
     let allow = |admission, left| {
-        Ok(Some(Allowance { claim: Claim { serial, admission, places: 0, is_ordered: false }, left }))
+        let unknown = Added(None);
+        let mut claim =
+            Claim { serial, admission, places: 0, is_ordered: false, held_after_s: unknown, ordered_after_s: unknown };
+        *claim.held_after_s = claim.seconds_since_admission(state, now_ms);
+        Ok(Some(Allowance { claim, left }))
     };
     if let Some(QueuePosition { line, position, .. }) = entrance.filter(|entrance| entrance.serial == serial)
         && let Some((batch, _)) = state.active_batch(queue, line, position, now_ms)
@@ -181,7 +211,11 @@ pub(crate) fn hold_changed(
 /// Returns the places of an ended hold to the allowance, unless the hold became an order.
 pub(crate) fn hold_ended(state: &mut State, cx: &mut Context, hold: HoldId, hold_state: HoldState) {
     if matches!(hold_state, HoldState::Confirmed(_)) {
-        state.queues.claims.update(&mut cx.journal, hold, |claim| claim.is_ordered = true);
+        let after_s = state.queues.claims.get(&hold).and_then(|claim| claim.seconds_since_admission(state, cx.now_ms));
+        state.queues.claims.update(&mut cx.journal, hold, |claim| {
+            claim.is_ordered = true;
+            *claim.ordered_after_s = after_s;
+        });
     } else {
         state.queues.claims.remove(&mut cx.journal, hold);
     }
@@ -207,6 +241,19 @@ impl State {
 
     pub(super) fn taken_by_batch(&self, queue: &Queue, line: Line, first: u32) -> u32 {
         self.queues.claims.index().get(queue.serial, Counter::Batch(line, first))
+    }
+
+    pub(super) fn reached_by_batch(&self, queue: &Queue, stage: Stage, line: Line, first: u32) -> u32 {
+        self.queues.claims.index().get(queue.serial, Counter::Reached(stage, line, first))
+    }
+
+    /// How many claims have reached a stage after each number of seconds, quickest first.
+    pub(super) fn delays(&self, queue: &Queue, stage: Stage) -> impl Iterator<Item = (u64, u32)> {
+        let key = |after_s| (queue.serial, Counter::Delay(stage, after_s));
+        self.queues.claims.index().counters.range(key(0)..=key(u16::MAX)).filter_map(|((_, counter), count)| {
+            let Counter::Delay(_, after_s) = counter else { return None };
+            Some((u64::from(*after_s), *count))
+        })
     }
 
     /// The average number of places that one person takes, in tenths.

@@ -10,6 +10,7 @@
 //! - `mod`: the queue, its settings and its phase
 //! - `joining`: giving out numbers, and the limits per network address
 //! - `admitting`: the draw, and how many people are admitted
+//! - `turnout`: how many of them come and buy, and how soon
 //! - `allowances`: who may hold seats, and how many
 //! - `purging`: removing the records of a queue that has ended
 //!
@@ -20,6 +21,7 @@ pub(crate) mod admitting;
 pub(crate) mod allowances;
 mod joining;
 pub(crate) mod purging;
+mod turnout;
 
 use std::sync::Arc;
 

@@ -230,23 +230,23 @@ fn the_speed_is_measured_anew_when_staff_change_the_pace() {
 }
 
 #[test]
-fn people_count_as_buyers_until_they_have_had_time_to_choose() {
+fn people_who_have_not_come_stop_counting_once_the_others_have_shown_how_long_it_takes() {
     let mut room = QueueFixture::new(|_| {});
-    room.join_many(0..40);
+    room.update_showtime(|details| details.max_places_per_order = 1);
+    room.join_many(0..1_000);
     let figures = |room: &QueueFixture| {
-        let (state, now_ms) = (&room.fixture.state, room.fixture.now_ms);
-        (state.queue_demand(SHOW, &room.queue(), now_ms) > 0, state.buyers_percent(SHOW, &room.queue(), now_ms))
+        let buyers = room.fixture.state.buyers_per_mille(&room.queue(), room.fixture.now_ms);
+        (room.queue().public.admitted, buyers)
     };
-    assert_eq!(figures(&room), (false, 100));
     room.advance_to_opening();
-    assert_eq!(figures(&room), (true, 100));
-    for position in 1..=20 {
-        room.hold(position, 2 + position as usize % 2).unwrap();
+    room.advance(10_000);
+    for position in 1..=40 {
+        room.hold(position, 1).unwrap();
     }
-    room.advance(2 * MINUTE);
-    assert_eq!(figures(&room), (false, 100));
-    room.advance(MINUTE);
-    assert_eq!(figures(&room), (false, 78), "20 of 40, with 50 more who are assumed to buy");
+    room.advance(29_000);
+    assert_eq!(figures(&room), (SEATS, 1_000));
+    room.advance(1_000);
+    assert_eq!(figures(&room), (SEATS + 60, 500), "40 of 100, with 20 more who are assumed to buy");
 }
 
 #[test]

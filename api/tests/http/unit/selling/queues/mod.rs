@@ -4,3 +4,4 @@ mod draw;
 mod pacing;
 mod proofs;
 mod rates;
+mod sales;

@@ -1,9 +1,7 @@
-//! Tests the admission rates against models of the nodes and the provider, in simulated time.
+//! Tests the admission rates against a model of the nodes, in simulated time.
 
 use api::internals::selling::queues::rates::{LOWEST_RATE, ProviderLimit, QueueLoad, Rates, START_RATE, Service};
 use booking::ids::ShowtimeId;
-use rand::rngs::StdRng;
-use rand::{RngExt, SeedableRng};
 
 const STRIPE: Option<ProviderLimit> = Some(ProviderLimit { account: None, orders_per_second: 24 });
 const CROWDED: QueueLoad = QueueLoad {
@@ -13,7 +11,7 @@ const CROWDED: QueueLoad = QueueLoad {
     demand: 1_000_000,
     service: Service::Quick,
     provider: None,
-    buyers_percent: 100,
+    buyers_per_mille: 1_000,
 };
 
 fn next(rates: &mut Rates, load: QueueLoad) -> u32 {
@@ -46,33 +44,6 @@ fn the_rate_finds_what_the_nodes_can_serve_and_nobody_waits_long() {
 }
 
 #[test]
-fn a_provider_is_used_to_nine_tenths_although_people_hesitate_and_leave() {
-    for buyers_percent in [100, 80, 50] {
-        let (mut rates, mut random) = (Rates::default(), StdRng::seed_from_u64(7));
-        let (mut load, mut orders) = (QueueLoad { provider: STRIPE, buyers_percent, ..CROWDED }, Vec::new());
-        let mut admitted = 0;
-        for second in 0..1_200 {
-            load.rate = next(&mut rates, load);
-            admitted += load.rate;
-            for _ in 0..admitted / 60 {
-                let orders_at = f64::from(second) + random.random_range(20.0..120.0);
-                orders.extend((random.random_range(0..100) < buyers_percent).then_some(orders_at));
-            }
-            admitted %= 60;
-        }
-        orders.sort_by(f64::total_cmp);
-        let (mut free_at, mut waits) = (0.0_f64, Vec::new());
-        for at in &orders {
-            waits.push((free_at - at).max(0.0));
-            free_at = free_at.max(*at) + 1.0 / 24.0;
-        }
-        waits.sort_by(f64::total_cmp);
-        assert!(orders.len() > 1_200 * 24 * 9 / 10, "{buyers_percent}: {}", orders.len());
-        assert!(waits[waits.len() * 99 / 100] < 1.5, "{buyers_percent}: {}", waits[waits.len() * 99 / 100]);
-    }
-}
-
-#[test]
 fn queues_share_their_account_and_leave_what_they_do_not_need() {
     let queue = |id, demand| QueueLoad { showtime: ShowtimeId(id), demand, provider: STRIPE, ..CROWDED };
     let rates_of = |queues| {
@@ -80,10 +51,10 @@ fn queues_share_their_account_and_leave_what_they_do_not_need() {
         rates.sort_unstable();
         rates.into_iter().map(|(_, rate)| rate).collect::<Vec<_>>()
     };
-    assert_eq!(rates_of(vec![queue(1, 9_000), queue(2, 9_000)]), [662, 662]);
-    assert_eq!(rates_of(vec![queue(1, 9_000), queue(2, 24), queue(3, 0)]), [1_300, 662, 1_324]);
-    assert_eq!(rates_of(vec![queue(1, 9_000), QueueLoad { configured_rate: 100, ..queue(2, 9_000) }]), [1_224, 100]);
-    assert_eq!(rates_of(vec![queue(1, 9_000), QueueLoad { provider: None, ..queue(2, 9_000) }]), [1_324, 7_500]);
+    assert_eq!(rates_of(vec![queue(1, 9_000), queue(2, 9_000)]), [676, 677]);
+    assert_eq!(rates_of(vec![queue(1, 9_000), queue(2, 24), queue(3, 0)]), [1_329, 676, 1_353]);
+    assert_eq!(rates_of(vec![queue(1, 9_000), QueueLoad { configured_rate: 100, ..queue(2, 9_000) }]), [1_253, 100]);
+    assert_eq!(rates_of(vec![queue(1, 9_000), QueueLoad { provider: None, ..queue(2, 9_000) }]), [1_353, 3_450]);
 }
 
 #[test]
