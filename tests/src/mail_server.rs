@@ -3,6 +3,7 @@
 
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::Duration;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -11,6 +12,7 @@ use tempfile::TempDir;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinSet;
+use tokio::time::Instant;
 
 use crate::harness::{Setup, write_private_file};
 
@@ -23,6 +25,7 @@ pub struct Email {
     pub to: String,
     /// Headers and body, as they were transferred.
     pub text: String,
+    at: Instant,
 }
 
 /// Refuses `command` (`RCPT`, or `.` for the end of the text) for recipients that start with `to`.
@@ -38,6 +41,8 @@ pub struct MailState {
     pub accepted: Vec<Email>,
     pub refusal: Option<Refusal>,
     pub refused: usize,
+    /// It defers the e-mails beyond this many in a second.
+    pub per_second: Option<usize>,
     pub sign_ins: usize,
     pub tokens_issued: usize,
     /// This many of the first tokens are no longer accepted.
@@ -91,8 +96,6 @@ impl MailServer {
             .with("mail", "oauth_token_url", format!("http://{}/tenant/oauth2/v2.0/token", self.tokens))
             .with("mail", "oauth_client_id", "usher")
             .with("mail", "oauth_secret_file", self.folder.path().join("secret").to_str().unwrap())
-            .with("mail", "letters_per_second", 100)
-            .with("mail", "letters_per_second_to_one_provider", 0)
             .with("mail", "connections", 3)
     }
 
@@ -115,6 +118,11 @@ impl MailState {
         let expected = |n| format!("user={USER}\x01auth=Bearer token-{n}\x01\x01").into_bytes();
         self.sign_ins += 1;
         (self.tokens_revoked..self.tokens_issued).any(|n| given == expected(n))
+    }
+
+    fn is_over_limit(&self) -> bool {
+        let oldest = self.per_second.and_then(|limit| self.accepted.iter().nth_back(limit - 1));
+        oldest.is_some_and(|email| email.at.elapsed() < Duration::from_secs(1))
     }
 
     fn refuse(&mut self, command: &str, to: &str) -> Option<String> {
@@ -140,7 +148,7 @@ async fn serve_smtp(stream: TcpStream, state: Shared) -> std::io::Result<()> {
         let ok = || "250 2.0.0 OK".to_owned();
         reply = match input.split_whitespace().collect::<Vec<_>>()[..] {
             _ if is_text => state.refuse(".", &to).unwrap_or_else(|| {
-                state.accepted.push(Email { to: to.clone(), text: input.clone() });
+                state.accepted.push(Email { to: to.clone(), text: input.clone(), at: Instant::now() });
                 ok()
             }),
             ["EHLO", ..] => "250-mail.example\r\n250 AUTH XOAUTH2".to_owned(),
@@ -150,6 +158,10 @@ async fn serve_smtp(stream: TcpStream, state: Shared) -> std::io::Result<()> {
             }
             ["QUIT"] => "221 2.0.0 Bye".to_owned(),
             _ if !is_signed_in => "530 5.7.57 Client not authenticated to send mail".to_owned(),
+            ["MAIL", ..] if state.is_over_limit() => {
+                state.refused += 1;
+                "451 4.7.1 Sending rate exceeded".to_owned()
+            }
             ["RCPT", recipient] => {
                 recipient.split(['<', '>']).nth(1).unwrap_or_default().clone_into(&mut to);
                 state.refuse("RCPT", &to).unwrap_or_else(ok)

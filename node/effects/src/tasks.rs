@@ -64,7 +64,7 @@ impl<P: Provider> JobKind for PaymentWorker<'_, P> {
     }
 
     async fn attempt(&self, id: TaskId, progress: Progress) -> NextStep {
-        let Progress { first_due: since, attempt: attempt_number } = progress;
+        let Progress { first_due: since, attempt: attempt_number, .. } = progress;
         let Self { cluster, payees, policy } = self;
         // The task may already have ended, with the change still on its way through the feed.
         let Some(task) = cluster.state().task(id).cloned() else { return NextStep::Done };

@@ -19,6 +19,8 @@ pub(crate) const READ_BATCH_SIZE: usize = 1_000;
 #[derive(Clone, Copy)]
 pub(crate) struct Progress {
     pub(crate) first_due: Instant,
+    /// When the current attempt was started.
+    pub(crate) began_at: Instant,
     /// The number of the current attempt, starting at 1.
     pub(crate) attempt: u32,
 }
@@ -58,7 +60,7 @@ pub(crate) trait JobKind {
         Some(Turn { not_before: now, is_bulk: false })
     }
     /// Called when an attempt is started, before the next [`Self::turn`].
-    fn attempt_started(&self) {}
+    fn attempt_started(&self, _now: Instant) {}
     /// Makes one attempt and returns what to do next.
     fn attempt(&self, id: Self::Id, progress: Progress) -> impl Future<Output = NextStep> + Send;
 }
@@ -75,10 +77,10 @@ pub(crate) async fn run_jobs<K: JobKind>(cluster: &Cluster, kind: &K, policy: &R
         let now = Instant::now();
         let turns = move |tenant, running| kind.turn(tenant, running, now);
         while let Some((id, sequence)) = scheduler.take(policy, &turns, now) {
-            kind.attempt_started();
+            kind.attempt_started(now);
             let (handle, registration) = AbortHandle::new_pair();
             let Some(job) = scheduler.start(id, sequence, handle) else { continue };
-            let progress = Progress { first_due: job.since, attempt: job.attempts };
+            let progress = Progress { first_due: job.since, began_at: now, attempt: job.attempts };
             let attempt = Abortable::new(kind.attempt(id, progress), registration);
             running.push(attempt.map(move |next_step| (id, sequence, next_step)));
         }

@@ -24,9 +24,8 @@ pub(super) fn check_mail(config: &Config, c: &mut Validator) {
     let reply_to = &mail.reply_to;
     c.require(reply_to.is_empty() || address(reply_to), "mail.reply_to", format!("{reply_to:?}"), rule);
     check_mail_sign_in(&config.mail, c);
-    let rate = mail.letters_per_second;
-    c.require((1..=1_000).contains(&rate), "mail.letters_per_second", rate, "1 to 1000");
     for (key, rate) in [
+        ("mail.letters_per_second", mail.letters_per_second),
         ("mail.letters_per_second_to_one_provider", mail.letters_per_second_to_one_provider),
         ("mail.letters_per_second_of_one_organization", mail.letters_per_second_of_one_organization),
     ] {

@@ -132,6 +132,7 @@ async fn tickets_are_not_delayed_by_thousands_of_alerts() {
         security: Security::None,
         sender: "Tickets <tickets@example.org>".to_owned(),
         letters_per_second: 20,
+        letters_per_second_to_one_provider: 5,
         ..config::Mail::default()
     };
     let (accepted, mut recipients) = unbounded_channel();

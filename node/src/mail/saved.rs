@@ -139,8 +139,8 @@ impl MailService for Service {
     }
 
     fn per_second(&self) -> u32 {
-        let (of_all, of_one) = (self.0.letters_per_second, self.0.letters_per_second_of_one_organization);
-        if of_one == 0 { of_all } else { of_all.min(of_one) }
+        let limits = [self.0.letters_per_second, self.0.letters_per_second_of_one_organization];
+        limits.into_iter().filter(|limit| *limit > 0).min().unwrap_or(0)
     }
 
     fn try_server(

@@ -109,6 +109,16 @@ async fn a_used_up_quota_pauses_sending_and_is_shown_everywhere() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_server_that_defers_what_comes_too_fast_gets_every_email_once() {
+    let mut shop = Shop::open(Setup::nodes(1)).await;
+    shop.server.state().per_second = Some(2);
+    shop.sell("buyer", 12).await;
+    shop.expect_sent(12).await;
+    let deferred = shop.server.state().refused;
+    assert!((1..12).contains(&deferred), "{deferred} deferrals");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_unknown_refusal_fails_an_email_only_if_others_are_accepted() {
     let mut shop = Shop::open(Setup::nodes(1)).await;
     let reply = "550 Administrative prohibition";

@@ -47,7 +47,7 @@ pub trait MailService: fmt::Debug + Send + Sync {
     /// The server in this node's configuration.
     fn configured(&self) -> Option<MailServer>;
 
-    /// The most e-mails a second of one organization, with any server.
+    /// The most e-mails a second of one organization, with any server. 0 if none is configured.
     fn per_second(&self) -> u32;
 
     /// Signs in to `account`, or to the configured server, and names the sender. Sends `test` if there is one.

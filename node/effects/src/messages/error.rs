@@ -25,6 +25,12 @@ impl From<CallError> for SendError {
 }
 
 impl SendError {
+    /// Whether the server may have answered like this because too many messages came. Some then refuse connections.
+    pub(super) fn may_be_deferral(&self) -> bool {
+        let (Self::Blocked(cause, _) | Self::Unclear { cause, is_permanent: false, .. }) = self else { return false };
+        matches!(cause, PauseCause::Quota | PauseCause::Refusals | PauseCause::Unreachable)
+    }
+
     /// The server's reply or another explanation. It may name the recipient.
     pub fn into_text(self) -> String {
         match self {

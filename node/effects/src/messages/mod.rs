@@ -8,10 +8,12 @@
 //! - `error`: why a message was not sent
 //! - `breaker`: pausing while the server accepts nothing
 //! - `quota`: limits per minute, hour and day
+//! - `throttle`: finding a mail server's limit per second
 
 mod breaker;
 mod error;
 mod quota;
+mod throttle;
 
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -38,6 +40,7 @@ pub use error::SendError;
 use error::redacted;
 pub use quota::Quota;
 use quota::Usage;
+use throttle::Throttle;
 
 /// How often to try again to record a pause, and to check whether it still holds up any message.
 const PAUSE_CHECK_INTERVAL: Duration = Duration::from_secs(5);
@@ -54,6 +57,8 @@ pub(crate) struct MessageSender<'a, S> {
     policy: &'a RetryPolicy,
     breaker: Mutex<Breaker>,
     usage: Mutex<Usage>,
+    /// Only for a mail server whose rate is not configured.
+    throttle: Option<Mutex<Throttle>>,
     pause_changed: Notify,
     outcomes: mpsc::Sender<ReportMessage>,
     /// These messages still wait according to the state, but must not be sent again.
@@ -111,11 +116,22 @@ impl<'a, S> MessageSender<'a, S> {
         let breaker = Mutex::new(Breaker::new(policy.backoff(), inherited, Instant::now()));
         let earlier = policy.quota.longest_period().map(|period| sent_within(cluster, channel, period));
         let usage = Mutex::new(Usage::new(policy.quota, earlier.unwrap_or_default()));
-        let ((outcomes, to_record), (pause_changed, unrecorded)) = (mpsc::channel(1), Default::default());
-        (
-            Self { cluster, channel, send, held_until, policy, breaker, usage, pause_changed, outcomes, unrecorded },
-            to_record,
-        )
+        let has_unknown_rate = channel == Channel::Email && policy.interval.is_zero();
+        let (outcomes, to_record) = mpsc::channel(1);
+        let sender = Self {
+            cluster,
+            channel,
+            send,
+            held_until,
+            policy,
+            breaker,
+            usage,
+            throttle: has_unknown_rate.then(|| Mutex::new(Throttle::new(Instant::now()))),
+            pause_changed: Notify::new(),
+            outcomes,
+            unrecorded: Mutex::default(),
+        };
+        (sender, to_record)
     }
 
     /// Records which messages were sent or have failed, until the future is dropped.
@@ -167,6 +183,21 @@ impl<'a, S> MessageSender<'a, S> {
             }
             // Either outcome is a reason to look again.
             let _ = tokio::time::timeout(PAUSE_CHECK_INTERVAL, self.pause_changed.notified()).await;
+        }
+    }
+
+    /// Tells the throttle about an attempt. A deferral that the rate explains is no reason for a pause.
+    fn adapt_rate(&self, began_at: Instant, sent: Result<(), SendError>) -> Result<(), SendError> {
+        let Some(mut throttle) = self.throttle.as_ref().map(lock) else { return sent };
+        match sent {
+            Ok(()) => {
+                throttle.accepted(began_at);
+                Ok(())
+            }
+            Err(error) if error.may_be_deferral() && throttle.deferred(began_at, Instant::now()) => {
+                Err(CallError::Transient(error.into_text()).into())
+            }
+            Err(error) => Err(error),
         }
     }
 
@@ -263,11 +294,16 @@ where
             return None;
         }
         let allowed_at = lock(&self.usage).next_allowed(is_bulk, running, now)?;
-        Some(Turn { not_before: allowed_at.max(lock(&self.breaker).next_probe_at().unwrap_or(now)), is_bulk })
+        let throttled_until = self.throttle.as_ref().map(|throttle| lock(throttle).next_at());
+        let held_until = throttled_until.max(lock(&self.breaker).next_probe_at());
+        Some(Turn { not_before: allowed_at.max(held_until.unwrap_or(now)), is_bulk })
     }
 
-    fn attempt_started(&self) {
-        lock(&self.breaker).attempt_started(Instant::now());
+    fn attempt_started(&self, now: Instant) {
+        lock(&self.breaker).attempt_started(now);
+        if let Some(throttle) = &self.throttle {
+            lock(throttle).attempt_started(now);
+        }
     }
 
     async fn attempt(&self, id: MessageId, progress: Progress) -> NextStep {
@@ -291,7 +327,7 @@ where
         let sent = if !is_current && progress.attempt == 1 {
             Err(CallError::Refused("it could not be sent in time".to_owned()).into())
         } else {
-            (self.send)(Arc::clone(&message)).await
+            self.adapt_rate(progress.began_at, (self.send)(Arc::clone(&message)).await)
         };
         let judged = self.judge(began, &message, sent);
         // A late message that only its own recipient's server defers must fail, so that staff ring or post instead.

@@ -117,7 +117,7 @@ pub struct BenchArgs {
     /// For --on-sale: the seats, in whole rows of 100.
     #[arg(long, default_value_t = 20_000, requires = "on_sale", value_parser = clap::value_parser!(u32).range(100..=50_000))]
     seats: u32,
-    /// For --on-sale: Stripe's rate limits, the default limits for e-mails, and people who take their time or leave. It
+    /// For --on-sale: Stripe's rate limits, the default mail settings, and people who take their time or leave. It
     /// ends when nine tenths of the seats are sold.
     #[arg(long, requires = "on_sale")]
     lifelike: bool,

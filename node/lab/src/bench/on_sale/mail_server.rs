@@ -42,8 +42,7 @@ impl MailServer {
 
     /// The `[mail]` section of a node's configuration, with the default rates or those of a service for bulk mail.
     pub(crate) fn settings(&self, has_default_rates: bool) -> String {
-        let rates =
-            if has_default_rates { "" } else { "letters_per_second = 1000\nletters_per_second_to_one_provider = 0\n" };
+        let rates = if has_default_rates { "" } else { "letters_per_second = 1000\n" };
         format!(
             "[mail]\nserver = \"127.0.0.1\"\nport = {}\nsecurity = \"none\"\nsender = \"tickets@usher.example\"\n{rates}",
             self.port
