@@ -80,7 +80,7 @@ async fn follow_mail_server(cluster: Cluster, composer: Composer, mut mailers: M
 
 /// Sends e-mails while this node is the leader.
 pub(crate) async fn send_mails(cluster: Cluster, composer: Composer, mailer: Mailer, policy: RetryPolicy) {
-    let renderers = BlockingPool::new("e-mails", policy.calls_max);
+    let renderers = BlockingPool::new("e-mails", policy.calls_max).with_lowest_priority();
     let sender =
         &EmailSender { cluster: cluster.clone(), composer, mailer, renderers, last_pictures: Mutex::default() };
     let send = |message: Arc<Message>| async move { sender.send(&message).await };

@@ -54,3 +54,14 @@ async fn two_jobs_run_a_few_wait_and_the_rest_are_rejected() {
     }
     assert_eq!(peak.load(Ordering::SeqCst), CONCURRENCY);
 }
+
+#[tokio::test]
+async fn threads_are_used_again_even_after_a_panic() {
+    let pool = BlockingPool::new("plans", WAITING_MAX);
+    let mut threads = std::collections::HashSet::new();
+    for _ in 0..10 {
+        assert_eq!(pool.run::<()>(|| panic!("a bug")).await.unwrap_err().kind(), Kind::Internal);
+        threads.insert(pool.run(|| std::thread::current().id()).await.unwrap());
+    }
+    assert!(threads.len() <= CONCURRENCY);
+}
