@@ -13,6 +13,10 @@ pub const TICK: Duration = Duration::from_millis(50);
 const FRAME_INTERVAL_MAX: Duration = Duration::from_secs(2);
 /// Without a limit, viewers slow down sales, and slow sales keep more viewers on the map.
 const FRAMES_PER_S_PER_THREAD: u32 = 4_000;
+/// A showtime gets no more frames a second than this in all, because writing them can cost as much as selling.
+const FRAMES_PER_S_PER_SHOWTIME: u32 = 1_000;
+/// Nobody chooses a seat more quickly than this, and the limit above adds no longer pause.
+const UNNOTICED_PAUSE: Duration = Duration::from_millis(250);
 
 /// Remembers which showtimes have had their share of frames for now.
 pub struct FramePacer {
@@ -32,9 +36,11 @@ impl FramePacer {
         let due: Vec<_> = changed.filter(|(showtime, _)| !self.paused_until.contains_key(showtime)).collect();
         let sharing = self.paused_until.len() + due.iter().filter(|(_, viewers)| *viewers > 0).count();
         for (showtime, viewers) in due.iter().filter(|(_, viewers)| *viewers > 0) {
-            let frames = u32::try_from(viewers.saturating_mul(sharing).div_ceil(self.threads)).unwrap_or(u32::MAX);
-            let pause = Duration::from_secs(1) / FRAMES_PER_S_PER_THREAD * frames;
-            self.paused_until.insert(*showtime, now + pause.min(FRAME_INTERVAL_MAX));
+            let time_for =
+                |frames: usize, per_s| Duration::from_secs(1) / per_s * frames.try_into().unwrap_or(u32::MAX);
+            let shared = time_for(viewers.saturating_mul(sharing).div_ceil(self.threads), FRAMES_PER_S_PER_THREAD);
+            let own = time_for(*viewers, FRAMES_PER_S_PER_SHOWTIME).min(UNNOTICED_PAUSE);
+            self.paused_until.insert(*showtime, now + shared.clamp(own, FRAME_INTERVAL_MAX));
         }
         due.into_iter().map(|(showtime, _)| showtime).collect()
     }

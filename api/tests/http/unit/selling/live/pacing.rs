@@ -14,8 +14,8 @@ fn frames_in_ten_seconds(viewers: &[usize], threads: usize) -> Vec<usize> {
 
 #[test]
 fn frames_become_rarer_with_many_viewers_but_never_stop() {
-    let frames = [0, 200, 1_000, 5_000, 1_000_000].map(|viewers| frames_in_ten_seconds(&[viewers], 1)[0]);
-    assert_eq!(frames, [200, 200, 40, 8, 5]);
+    let frames = [0, 50, 200, 1_000, 5_000, 1_000_000].map(|viewers| frames_in_ten_seconds(&[viewers], 1)[0]);
+    assert_eq!(frames, [200, 200, 50, 40, 8, 5]);
     assert_eq!(frames_in_ten_seconds(&[2_000], 2), [40]);
 }
 
