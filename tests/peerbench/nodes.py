@@ -54,10 +54,10 @@ def holds_placed(node: Node) -> float:
 
 
 @contextmanager
-def demo(usher: Path, port: int) -> Iterator[list[Node]]:
-    """Three nodes on empty data, with the leader last. Sets `USHER_KEY`."""
+def demo(usher: Path, port: int, *options: str) -> Iterator[list[Node]]:
+    """The nodes of a new demo, with the leader last. Sets `USHER_KEY`."""
     with tempfile.TemporaryDirectory() as folder:
-        start = [str(usher), "--json", "demo", "--port", str(port), "--data", f"{folder}/demo"]
+        start = [str(usher), "--json", "demo", "--port", str(port), "--data", f"{folder}/demo", *options]
         with subprocess.Popen(start, stdout=subprocess.PIPE, text=True) as process:
             try:
                 assert process.stdout

@@ -7,6 +7,9 @@ use rust_xlsxwriter::{ExcelDateTime, Format as Style, Workbook, Worksheet};
 use crate::money::decimal_places;
 use crate::spreadsheet::Cell;
 
+/// It saves nearly as many bytes as the default level, in a third of the time.
+pub(crate) const COMPRESSION_LEVEL: u8 = 2;
+
 pub struct ExcelWriter {
     workbook: Workbook,
     sheet: Worksheet,
@@ -83,6 +86,6 @@ impl ExcelWriter {
 
     pub fn finish(mut self) -> Result<Vec<u8>, XlsxError> {
         self.workbook.push_worksheet(self.sheet);
-        self.workbook.save_to_buffer()
+        self.workbook.set_zip_compression_level(COMPRESSION_LEVEL).save_to_buffer()
     }
 }

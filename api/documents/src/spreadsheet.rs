@@ -10,6 +10,9 @@ use crate::money::format_decimal;
 /// The byte order mark. Without it, spreadsheets do not recognise UTF-8.
 pub const BOM: char = '\u{feff}';
 
+/// Enough for most lines.
+const LINE_BYTES: usize = 512;
+
 /// A language with its conventions for CSV and numbers.
 #[derive(Debug, Clone, Copy)]
 pub struct Locale {
@@ -100,7 +103,7 @@ impl Locale {
     }
 
     pub fn line(self) -> CsvLine {
-        CsvLine { locale: self, text: String::new(), has_cells: false }
+        CsvLine { locale: self, text: String::with_capacity(LINE_BYTES), has_cells: false }
     }
 }
 
@@ -146,6 +149,11 @@ impl CsvLine {
     }
 
     pub fn text(&mut self, text: &str) {
+        let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b" ._@-".contains(&byte);
+        // Most cells are like this, and have nothing to escape or quote.
+        if text.starts_with(|c: char| c.is_ascii_alphabetic()) && !text.ends_with(' ') && text.bytes().all(is_plain) {
+            return self.raw(text);
+        }
         let text = escape_cell(text);
         let quoted = text.contains([',', ';', '"', '\t', '\r', '\n']) || text.trim() != text;
         if quoted { self.raw(&format!("\"{}\"", text.replace('"', "\"\""))) } else { self.raw(&text) }

@@ -3,7 +3,7 @@
 //!
 //! - `contents`: the table of the files, and of the records that are left out
 //! - `catalogue`, `customers`, `sales`, `books`, `lists`, `settings`, `readme`: the files
-//! - `output`, `progress`: the ZIP stream, and how far it has come
+//! - `output`, `packing`, `progress`: writing them, the ZIP stream, and how far it has come
 
 mod books;
 mod catalogue;
@@ -11,11 +11,14 @@ pub(crate) mod contents;
 mod customers;
 pub(crate) mod lists;
 mod output;
+mod packing;
 pub(crate) mod progress;
 mod readme;
 mod sales;
 mod settings;
 
+use std::cell::RefCell;
+use std::collections::HashMap;
 use std::sync::Arc;
 
 use axum::body::Body;
@@ -27,7 +30,7 @@ use booking::State;
 use booking::catalogue::Showtime;
 use booking::command::ReportExport;
 use booking::identity::api_keys::Scope;
-use booking::ids::OrganizationId;
+use booking::ids::{OrganizationId, TicketId};
 use documents::spreadsheet::Locale;
 use futures_util::stream;
 use search::names::{Umlauts, slug};
@@ -73,6 +76,8 @@ struct Source {
     now_ms: u64,
     /// For the files that may have to be fetched from another node.
     runtime: Handle,
+    /// The codes of tickets for performances to come, which are in three files and slow to sign.
+    upcoming_codes: RefCell<HashMap<TicketId, Box<str>>>,
 }
 
 impl Source {
@@ -134,7 +139,8 @@ pub(crate) async fn download(
 
     let (copy, now_ms, runtime) = (app.cluster.detach(), app.now_ms(), Handle::current());
     let (state, index) = (copy.state().clone(), copy.index());
-    let source = Box::new(Source { app, state, organization, index, now_ms, runtime });
+    let source =
+        Box::new(Source { app, state, organization, index, now_ms, runtime, upcoming_codes: RefCell::default() });
     let day: String = Time(now_ms).to_string().chars().take_while(|c| *c != 'T').collect();
     let disposition = format!("attachment; filename=\"usher-{}-{day}.zip\"", file_name(source.name()));
     let (sender, receiver) = mpsc::channel(CHUNKS_AHEAD);

@@ -1,50 +1,31 @@
-//! Writes the files of an export into a ZIP stream, and counts the steps.
+//! Writes the files of an export, passes them on to be packed, and counts the steps.
 
-use std::cell::Cell;
-use std::io::{self, BufWriter, Write};
-use std::rc::Rc;
+use std::io;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::sync::mpsc::{SyncSender, sync_channel};
 
 use axum::body::Bytes;
 use documents::spreadsheet::{self, Table};
 use serde::Serialize;
 use tokio::sync::mpsc::Sender;
-use zip::write::{SimpleFileOptions, StreamWriter};
-use zip::{CompressionMethod, DateTime, ZipWriter};
+use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, DateTime};
 
+use super::packing::{CHUNK_BYTES, Piece, pack};
 use super::progress::{Progress, Running};
-use super::{Source, Written};
+use super::{CHUNKS_AHEAD, Source, Written};
 
-const CHUNK_BYTES: usize = 64 << 10;
 /// This compression level saves nearly as many bytes as the default level, in a third of the time.
 const LEVEL: i64 = 3;
 /// From this many steps a file may exceed 4 GiB, so it needs ZIP64, which some old programs cannot open.
 const LARGE_STEPS_MIN: u64 = 100_000;
 
-/// Passes bytes on to the response.
-struct Sink {
-    sender: Sender<io::Result<Bytes>>,
-    /// A `ZipWriter` that is dropped ends its file properly, which would make a part of the export look like all of it.
-    is_abandoned: Rc<Cell<bool>>,
-}
-
-impl Write for Sink {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        if !self.is_abandoned.get() && self.sender.blocking_send(Ok(Bytes::copy_from_slice(bytes))).is_err() {
-            self.is_abandoned.set(true);
-            return Err(io::Error::new(io::ErrorKind::BrokenPipe, "the download was cancelled"));
-        }
-        Ok(bytes.len())
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
-    }
-}
-
 pub(super) struct Output {
-    zip: ZipWriter<StreamWriter<BufWriter<Sink>>>,
+    pieces: SyncSender<Piece>,
+    /// The end of the current file, which has not been passed on yet.
+    content: Vec<u8>,
     options: SimpleFileOptions,
     progress: Arc<Progress>,
     /// The count of steps at which the current part ends.
@@ -66,20 +47,25 @@ impl Output {
         now_ms: u64,
         fill: impl FnOnce(&mut Self) -> Written,
     ) {
-        let is_abandoned = Rc::new(Cell::new(false));
-        let sink = Sink { sender: sender.clone(), is_abandoned: is_abandoned.clone() };
         let options = SimpleFileOptions::default().last_modified_time(modified_at(now_ms).unwrap_or_default());
+        let (pieces, to_pack) = sync_channel(CHUNKS_AHEAD);
         let mut output = Self {
-            zip: ZipWriter::new_stream(BufWriter::with_capacity(CHUNK_BYTES, sink)),
+            pieces,
+            content: Vec::new(),
             options: options.unix_permissions(0o600),
             progress: running.0.clone(),
             part_end: 0,
             is_list_empty: true,
         };
-        let filled = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| fill(&mut output)));
-        let filled = filled.unwrap_or_else(|_| Err(io::Error::other("an internal error occurred").into()));
-        is_abandoned.set(filled.is_err());
-        let finished = filled.and_then(|()| Ok(output.zip.finish()?.flush()?));
+        let panicked = |_| Err(io::Error::other("an internal error occurred").into());
+        let finished: Written = std::thread::scope(|scope| {
+            let thread = std::thread::Builder::new().name("export-zip".to_owned());
+            let packing = thread.spawn_scoped(scope, || pack(to_pack, sender.clone()))?;
+            let filled =
+                catch_unwind(AssertUnwindSafe(move || fill(&mut output).and_then(|()| output.send(Some(Piece::End)))));
+            // If packing has failed, that is why filling has.
+            packing.join().unwrap_or_else(panicked).and(filled.unwrap_or_else(panicked))
+        });
         if let Err(error) = &finished {
             running.0.failure.set(error.to_string()).ok();
             if !sender.is_closed() {
@@ -111,14 +97,22 @@ impl Output {
         self.progress.done.store((done + steps).min(self.part_end), Ordering::Relaxed);
     }
 
+    /// Passes on the content so far, and then `next`.
+    fn send(&mut self, next: Option<Piece>) -> Written {
+        let content = (!self.content.is_empty()).then(|| Piece::Content(std::mem::take(&mut self.content)));
+        let sent = content.into_iter().chain(next).try_for_each(|piece| self.pieces.send(piece));
+        Ok(sent.map_err(|_| io::Error::from(io::ErrorKind::BrokenPipe))?)
+    }
+
     pub(super) fn text(&mut self, text: &str) -> Written {
-        Ok(self.zip.write_all(text.as_bytes())?)
+        self.content.extend_from_slice(text.as_bytes());
+        if self.content.len() >= CHUNK_BYTES { self.send(None) } else { Ok(()) }
     }
 
     /// Begins a file with this text.
     pub(super) fn file(&mut self, name: &str, text: &str) -> Written {
         let options = self.options.compression_method(CompressionMethod::Deflated).compression_level(Some(LEVEL));
-        self.zip.start_file(name, options)?;
+        self.send(Some(Piece::File(name.to_owned(), options)))?;
         self.text(text)
     }
 
@@ -126,8 +120,8 @@ impl Output {
     /// stored file in a stream.
     pub(super) fn binary(&mut self, name: &str, bytes: &[u8]) -> Written {
         let options = self.options.compression_method(CompressionMethod::Deflated).compression_level(Some(1));
-        self.zip.start_file(name, options.large_file(false))?;
-        Ok(self.zip.write_all(bytes)?)
+        self.send(Some(Piece::File(name.to_owned(), options.large_file(false))))?;
+        self.send(Some(Piece::Content(bytes.to_vec())))
     }
 
     pub(super) fn json(&mut self, name: &str, value: &impl Serialize) -> Written {
@@ -154,7 +148,8 @@ impl Output {
     pub(super) fn item(&mut self, value: &impl Serialize) -> Written {
         let separator = if std::mem::take(&mut self.is_list_empty) { "\n" } else { ",\n" };
         self.advance(1);
-        self.text(&format!("{separator}{}", serde_json::to_string(value)?))
+        self.text(separator)?;
+        Ok(serde_json::to_writer(&mut self.content, value)?)
     }
 
     pub(super) fn items<T: Serialize>(&mut self, name: &str, mut items: impl Iterator<Item = T>) -> Written {

@@ -104,6 +104,16 @@ pub(super) fn order_table(source: &Source, output: &mut Output, name: &str) -> W
     })
 }
 
+fn ticket_code(source: &Source, order: &Order, ticket: &Ticket, is_upcoming: bool) -> Option<String> {
+    let mut known = source.upcoming_codes.borrow_mut();
+    if let Some(code) = known.get(&ticket.id) {
+        return Some(code.to_string());
+    }
+    let code = sign(&source.app.tokens, signing_key(&source.state, order)?, order, Printable::Ticket(ticket.id))?;
+    known.extend(is_upcoming.then(|| (ticket.id, code.as_str().into())));
+    Some(code)
+}
+
 /// With `is_for_holder`, a transferred ticket is an order of its holder, to whom a new Usher then writes.
 /// An order that is not paid in full stays with its buyer, who owes the money.
 fn ticket_row(
@@ -115,9 +125,8 @@ fn ticket_row(
 ) -> Option<Vec<Cell>> {
     let (view, line) = (views.get(usize::from(ticket.part))?, ticket.line(order)?);
     let (details, is_valid) = (&view.showtime.details, ticket.is_valid() && order.void_reason(ticket).is_none());
-    let key = signing_key(&source.state, order).filter(|_| is_valid);
-    let code =
-        key.and_then(|key| sign(&source.app.tokens, key, order, Printable::Ticket(ticket.id))).unwrap_or_default();
+    let is_upcoming = details.is_upcoming(source.now_ms);
+    let code = is_valid.then(|| ticket_code(source, order, ticket, is_upcoming)).flatten().unwrap_or_default();
     let (place, [section, row, seat]) = match ticket.place {
         TicketPlace::Seat(seat) => (view.seat(seat), view.seat_label_parts(ticket.place).unwrap_or_default()),
         TicketPlace::Area(area) => (view.area(area).0, [view.area(area).1, "", ""]),

@@ -1,6 +1,7 @@
 //! A month's download: a ZIP file with its summary, journal, invoices and till closings.
 
 use std::io::{Cursor, Write as _};
+use std::sync::mpsc::{Receiver, sync_channel};
 
 use booking::State;
 use booking::finance::books::accounting::DatevSettings;
@@ -14,13 +15,16 @@ use zip::{CompressionMethod, ZipWriter};
 
 use super::datev::Batch;
 use super::journal::Journal;
-use crate::excel::ExcelWriter;
+use crate::excel::{COMPRESSION_LEVEL, ExcelWriter, XlsxError};
 use crate::fonts::Fonts;
 use crate::spreadsheet::{Cell, Locale, Table};
 use crate::{invoice, labels, time};
 
 /// An Excel file may have to be built in memory, so a longer journal continues in another file.
 const EXCEL_ROWS_MAX: u32 = 100_000;
+/// Rows are passed to the thread that writes the Excel files this many at a time.
+const BATCH_ROWS: usize = 500;
+const BATCHES_AHEAD: usize = 8;
 
 #[derive(Debug, thiserror::Error)]
 pub enum ArchiveError {
@@ -29,7 +33,7 @@ pub enum ArchiveError {
     #[error(transparent)]
     Io(#[from] std::io::Error),
     #[error(transparent)]
-    Excel(#[from] rust_xlsxwriter::XlsxError),
+    Excel(#[from] XlsxError),
     #[error("cannot write an invoice as a PDF: {0}")]
     Pdf(String),
 }
@@ -205,7 +209,8 @@ struct Archive(ZipWriter<Cursor<Vec<u8>>>);
 
 impl Archive {
     fn start(&mut self, name: &str) -> Result<(), ArchiveError> {
-        Ok(self.0.start_file(name, SimpleFileOptions::DEFAULT.compression_method(CompressionMethod::Deflated))?)
+        let options = SimpleFileOptions::DEFAULT.compression_method(CompressionMethod::Deflated);
+        Ok(self.0.start_file(name, options.compression_level(Some(COMPRESSION_LEVEL.into())))?)
     }
 
     fn add(&mut self, name: &str, bytes: &[u8]) -> Result<(), ArchiveError> {
@@ -225,8 +230,7 @@ impl MonthArchive<'_> {
         let Journal { state, organization, locale, zone, .. } = journal;
         let mut archive = Archive(ZipWriter::new(Cursor::new(Vec::new())));
         archive.add_table(&format!("summary-{name}"), &summary(report, locale))?;
-        self.add_csv_journal(&mut archive)?;
-        self.add_excel_journal(&mut archive)?;
+        self.add_journals(&mut archive)?;
         for &currency in report.sections.keys() {
             let batch = Batch { journal, report, settings: self.datev, currency, created_at_ms };
             if let Some(obstacle) = batch.obstacle() {
@@ -253,30 +257,43 @@ impl MonthArchive<'_> {
         Ok(archive.0.finish()?.into_inner())
     }
 
-    fn add_csv_journal(&self, archive: &mut Archive) -> Result<(), ArchiveError> {
+    /// Excel files take longer than all else, so another thread writes them from the same rows.
+    fn add_journals(&self, archive: &mut Archive) -> Result<(), ArchiveError> {
         let locale = self.journal.locale;
         let headings = Table { locale, columns: Journal::columns(locale), rows: Vec::new() };
         archive.add(&format!("journal-{}.csv", self.name), headings.csv().as_bytes())?;
+        let (batches, received) = sync_channel(BATCHES_AHEAD);
+        let excel = std::thread::Builder::new().spawn(move || excel_files(&headings.columns, received))?;
+        let mut add_batch = |rows: Vec<Vec<Cell>>| {
+            archive.0.write_all(rows.iter().map(|row| locale.csv_row(row)).collect::<String>().as_bytes())?;
+            // If the thread has failed, its error is returned below.
+            drop(batches.send(rows));
+            std::io::Result::Ok(())
+        };
+        let mut rows = Vec::new();
         self.journal.try_for_each(self.report.period.time_ms(), |journal, id, posting| {
-            let text: String = journal.rows(id, posting).iter().map(|row| locale.csv_row(row)).collect();
-            Ok(archive.0.write_all(text.as_bytes())?)
+            rows.extend(journal.rows(id, posting));
+            if rows.len() >= BATCH_ROWS { add_batch(std::mem::take(&mut rows)) } else { Ok(()) }
+        })?;
+        add_batch(rows)?;
+        drop(batches);
+        let files = excel.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))?;
+        (1..).zip(files).try_for_each(|(part, file)| {
+            let suffix = if part == 1 { String::new() } else { format!("-part-{part}") };
+            archive.add(&format!("journal-{}{suffix}.xlsx", self.name), &file)
         })
     }
+}
 
-    fn add_excel_journal(&self, archive: &mut Archive) -> Result<(), ArchiveError> {
-        let start_part = || ExcelWriter::with_temporary_file(&Journal::columns(self.journal.locale));
-        let (mut excel, mut parts) = (start_part()?, 0);
-        let mut finish_part = |excel: ExcelWriter| {
-            parts += 1;
-            let suffix = if parts == 1 { String::new() } else { format!("-part-{parts}") };
-            archive.add(&format!("journal-{}{suffix}.xlsx", self.name), &excel.finish()?)
-        };
-        self.journal.try_for_each(self.report.period.time_ms(), |journal, id, posting| {
-            if excel.rows() >= EXCEL_ROWS_MAX {
-                finish_part(std::mem::replace(&mut excel, start_part()?))?;
-            }
-            excel.add_rows(&journal.rows(id, posting)).map_err(ArchiveError::from)
-        })?;
-        finish_part(excel)
+fn excel_files(columns: &[&str], batches: Receiver<Vec<Vec<Cell>>>) -> Result<Vec<Vec<u8>>, XlsxError> {
+    let mut files = Vec::new();
+    let mut excel = ExcelWriter::with_temporary_file(columns)?;
+    for rows in batches {
+        if excel.rows() >= EXCEL_ROWS_MAX && !rows.is_empty() {
+            files.push(std::mem::replace(&mut excel, ExcelWriter::with_temporary_file(columns)?).finish()?);
+        }
+        excel.add_rows(&rows)?;
     }
+    files.push(excel.finish()?);
+    Ok(files)
 }

@@ -2,6 +2,10 @@
 //! the same token, also for a retried request. The parent module decides which secret is in use and when previous ones
 //! expire.
 
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use aws_lc_rs::signature::Ed25519KeyPair;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use booking::customers::Customer;
@@ -63,6 +67,8 @@ pub struct DerivedKeys {
     key_id: String,
     /// The high bits of this secret's ticket key ids, used once the cluster has had more than one secret.
     ticket_series: u16,
+    /// By organization and key number. Deriving a pair takes as long as a signature.
+    ticket_pairs: Mutex<BTreeMap<(OrganizationId, u16), Arc<Ed25519KeyPair>>>,
 }
 
 fn new_hmac(key: &[u8]) -> HmacSha256 {
@@ -110,6 +116,7 @@ impl DerivedKeys {
             push: Signer::new(derive(secret, "usher notifications 1")),
             key_id,
             ticket_series: TICKET_SERIES | u16::from_be_bytes([high, low]) << 4 & !TICKET_SERIES,
+            ticket_pairs: Mutex::default(),
         }
     }
 
@@ -184,10 +191,17 @@ impl DerivedKeys {
         tokens.iter().fold(false, |found, token| found | bool::from(token.0.ct_eq(&hash)))
     }
 
-    /// The Ed25519 seed of an organization's ticket key with the given number.
-    pub(crate) fn ticket_seed(&self, organization: OrganizationId, key: u16) -> [u8; 32] {
+    /// An organization's ticket key with the given number.
+    pub(crate) fn ticket_pair(&self, organization: OrganizationId, key: u16) -> Option<Arc<Ed25519KeyPair>> {
+        let mut pairs = self.ticket_pairs.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(known) = pairs.get(&(organization, key)) {
+            return Some(known.clone());
+        }
         let hash = self.ticket_codes.clone().chain_update(b"org").chain_update(organization.0.to_be_bytes());
-        hash.chain_update(key.to_be_bytes()).finalize().into_bytes().into()
+        let seed = hash.chain_update(key.to_be_bytes()).finalize().into_bytes();
+        let pair = Arc::new(Ed25519KeyPair::from_seed_unchecked(&seed).ok()?);
+        pairs.insert((organization, key), pair.clone());
+        Some(pair)
     }
 
     /// A session token: `uss_`, the session's id and an HMAC.

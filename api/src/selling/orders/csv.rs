@@ -11,7 +11,8 @@ use booking::ids::{OrderId, OrganizationId};
 use booking::selling::orders::{Order, Payment};
 use documents::labels::payment_name;
 use documents::showtime_view::{ShowtimeView, order_showtimes};
-use futures_util::{StreamExt, stream};
+use futures_util::{StreamExt, TryStreamExt, stream};
+use itertools::Itertools as _;
 use serde::Deserialize;
 use utoipa::IntoParams;
 use utoipa::openapi::RefOr;
@@ -23,6 +24,7 @@ use super::spreadsheet::OrderSpreadsheet;
 use super::view::state_name;
 use crate::app::App;
 use crate::finance::merchants::method::STRIPE;
+use crate::http::blocking_pool::CONCURRENCY;
 use crate::http::headers::LOG_INDEX;
 use crate::http::pagination::ListQuery;
 use crate::http::problem::Problem;
@@ -31,8 +33,8 @@ use crate::json::time::Time;
 
 /// Orders fetched from the state per batch.
 const BATCH_LEN: usize = 250;
-/// A chunk of the response ends with the order that brings it to this size.
-const CHUNK_BYTES: usize = 32 * 1024;
+/// A chunk of the response ends with the order that brings it to this many tickets.
+const CHUNK_TICKETS: usize = 500;
 pub(crate) const COLUMNS: &str = "order,placed_at,state,name,email,phone,language,payment,currency,total_minor,refunded_minor,tickets,\
     valid_tickets,showtimes,answers,note,booking_reference,utm_source,utm_campaign\r\n";
 
@@ -114,6 +116,11 @@ pub(crate) fn machine_readable_line(app: &App, state: &booking::State, order: &O
 #[error("the export was interrupted: {0:?}")]
 struct Interrupted(Problem);
 
+struct Chunk {
+    orders: Vec<Arc<Order>>,
+    state: Box<booking::State>,
+}
+
 /// A running export: the orders that remain to be written.
 pub(crate) struct Export {
     app: App,
@@ -154,38 +161,40 @@ impl Export {
         app.selling.order_pool.run(read).await
     }
 
-    /// The next chunk of the file, from the current batch.
-    fn next_chunk(&mut self, lines: impl Fn(&App, &Order) -> String) -> String {
-        let mut chunk = String::new();
-        while chunk.len() < CHUNK_BYTES
-            && let Some(order) = self.batch.next()
-        {
-            chunk.push_str(&lines(&self.app, &order));
+    /// The orders of the next chunk, and a state that has what they refer to. `None` at the end.
+    async fn next_chunk(mut self) -> Result<Option<(Chunk, Self)>, Problem> {
+        if self.batch.as_slice().is_empty() {
+            if self.after.is_none() {
+                return Ok(None);
+            }
+            self = self.read_batch().await?;
         }
-        chunk
+        let mut tickets = 0;
+        let orders = self.batch.by_ref().take_while_inclusive(|order| {
+            tickets += order.tickets.len();
+            tickets < CHUNK_TICKETS
+        });
+        Ok(Some((Chunk { orders: orders.collect(), state: self.state.clone() }, self)))
     }
 
-    /// Streams a CSV file that consists of `head` and the `lines` of each order.
+    /// Streams a CSV file that consists of `head` and the `lines` of each order. Signing a ticket's code takes longer
+    /// than all else, so the lines are made on all threads of the pool.
     pub(crate) fn into_csv_response(
         self,
         disposition: &'static str,
         head: String,
-        lines: impl Fn(&App, &Order) -> String + Send + 'static,
+        lines: impl Fn(&App, &booking::State, &Order) -> String + Send + Sync + 'static,
     ) -> Response {
         let index = self.index;
-        let rest = stream::try_unfold((self, lines), |(mut export, lines)| async move {
-            // A fast client must not starve other requests on this thread.
-            tokio::task::yield_now().await;
-            if export.batch.as_slice().is_empty() {
-                if export.after.is_none() {
-                    return Ok(None);
-                }
-                export = export.read_batch().await.map_err(Interrupted)?;
-            }
-            let chunk = raft::check_archive_reads_sync(|| export.next_chunk(&lines))?;
-            Ok::<_, axum::BoxError>(Some((chunk, (export, lines))))
-        });
-        let chunks = stream::iter([Ok(head)]).chain(rest);
+        let app = self.app.clone();
+        let lines = Arc::new(lines);
+        let format = move |Chunk { orders, state }| {
+            let (app, job_app, lines) = (app.clone(), app.clone(), lines.clone());
+            let job = move || orders.iter().map(|order| lines(&job_app, &state, order)).collect::<String>();
+            async move { app.selling.order_pool.run(job).await }
+        };
+        let rest = stream::try_unfold(self, Self::next_chunk).map_ok(format).try_buffered(CONCURRENCY);
+        let chunks = stream::iter([Ok(head)]).chain(rest).map_err(Interrupted);
         let mut response = Response::new(Body::from_stream(chunks));
         let headers = response.headers_mut();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/csv; charset=utf-8; header=present"));
@@ -243,11 +252,10 @@ pub(crate) async fn export(AxumState(app): AxumState<App>, request: ReadRequest)
         return Ok(export.into_csv_response(
             "attachment; filename=\"orders.csv\"",
             COLUMNS.to_owned(),
-            |app, order| machine_readable_line(app, &app.cluster.state(), order),
+            machine_readable_line,
         ));
     };
-    Ok(export.into_csv_response(spreadsheet.content_disposition(), spreadsheet.header_row(), move |app, order| {
-        let state = app.cluster.state();
-        spreadsheet.lines(&state, order, &order_showtimes(&state, order).unwrap_or_default())
+    Ok(export.into_csv_response(spreadsheet.content_disposition(), spreadsheet.header_row(), move |_, state, order| {
+        spreadsheet.lines(state, order, &order_showtimes(state, order).unwrap_or_default())
     }))
 }

@@ -3,6 +3,8 @@
 //! A card has the same format, with its season ticket and package. A door can verify either offline.
 //! `docs/api/tickets-and-scanning.md` documents the format.
 
+use std::sync::Arc;
+
 use aws_lc_rs::signature::{ED25519, Ed25519KeyPair, KeyPair, UnparsedPublicKey};
 use booking::ids::{OrganizationId, PackageId, SeasonTicketId, ShowtimeId, TicketId};
 
@@ -77,12 +79,8 @@ impl CodeClaims {
     }
 }
 
-fn pair(derived_keys: &DerivedKeys, organization: OrganizationId, number: u16) -> Option<Ed25519KeyPair> {
-    Ed25519KeyPair::from_seed_unchecked(&derived_keys.ticket_seed(organization, number)).ok()
-}
-
 fn public_key(derived_keys: &DerivedKeys, organization: OrganizationId, number: u16) -> Option<[u8; 32]> {
-    pair(derived_keys, organization, number)?.public_key().as_ref().try_into().ok()
+    derived_keys.ticket_pair(organization, number)?.public_key().as_ref().try_into().ok()
 }
 
 /// The numbers of the organization's keys that are still accepted, newest first.
@@ -100,7 +98,7 @@ fn key_id(derived_keys: &DerivedKeys, number: u16) -> u16 {
 pub(crate) struct Signer {
     /// The key id that is written into codes.
     pub(crate) key_id: u16,
-    pair: Ed25519KeyPair,
+    pair: Arc<Ed25519KeyPair>,
 }
 
 impl Signer {
@@ -108,7 +106,7 @@ impl Signer {
     pub(crate) fn new(tokens: &Tokens, organization: OrganizationId, number: u16) -> Option<Self> {
         let derived_keys: &DerivedKeys = tokens;
         let id = if tokens.is_oldest(derived_keys) { number } else { key_id(derived_keys, number) };
-        Some(Self { key_id: id, pair: pair(derived_keys, organization, number)? })
+        Some(Self { key_id: id, pair: derived_keys.ticket_pair(organization, number)? })
     }
 
     pub(crate) fn sign(&self, message: &[u8]) -> Option<[u8; SIGNATURE_LEN]> {

@@ -60,20 +60,22 @@ pub(crate) async fn export(AxumState(app): AxumState<App>, request: ReadRequest)
     let (query, asked) = request.list()?;
     let export = Export::start(app, organization, &query, &asked).await?;
     let (filter, place, caller) = (export.filter.clone(), asked.place, request.caller);
-    Ok(export.into_csv_response("attachment; filename=\"tickets.csv\"", COLUMNS.to_owned(), move |app, order| {
-        let (views, key) = {
-            let state = app.cluster.state();
-            (order_showtimes(&state, order).unwrap_or_default(), signing_key(&state, order))
-        };
-        let ticket_line = |ticket: &Ticket| {
-            let mut json = view(order, &views, ticket)?;
-            if !filter.matches_showtime(json.showtime) || (place.is_some() && json.place != place.as_deref()) {
-                return None;
-            }
-            let key = key.filter(|_| check_code_access(app, &caller, order, ticket).is_ok());
-            json.code = key.and_then(|key| sign(&app.tokens, key, order, Printable::Ticket(ticket.id)));
-            Some(line(order, ticket, views.get(usize::from(ticket.part))?.title(), &json))
-        };
-        order.tickets.iter().filter_map(ticket_line).collect()
-    }))
+    Ok(export.into_csv_response(
+        "attachment; filename=\"tickets.csv\"",
+        COLUMNS.to_owned(),
+        move |app, state, order| {
+            let views = order_showtimes(state, order).unwrap_or_default();
+            let key = signing_key(state, order);
+            let ticket_line = |ticket: &Ticket| {
+                let mut json = view(order, &views, ticket)?;
+                if !filter.matches_showtime(json.showtime) || (place.is_some() && json.place != place.as_deref()) {
+                    return None;
+                }
+                let key = key.filter(|_| check_code_access(app, &caller, order, ticket).is_ok());
+                json.code = key.and_then(|key| sign(&app.tokens, key, order, Printable::Ticket(ticket.id)));
+                Some(line(order, ticket, views.get(usize::from(ticket.part))?.title(), &json))
+            };
+            order.tickets.iter().filter_map(ticket_line).collect()
+        },
+    ))
 }
