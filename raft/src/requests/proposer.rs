@@ -1,11 +1,13 @@
 //! The leader's write path: batches queued requests into log entries, with a few entries in flight at a time.
 //!
-//! There is no batching timer: the next entry fills up while the previous one is in flight. A task that queues a
-//! request at an idle proposer builds the entry itself, so a lone request does not wait for another task to wake up.
+//! The next entry fills up while the previous one is in flight. After an entry with several requests, it also waits a
+//! moment for their callers' next ones. A task that queues a request at an idle proposer builds the entry itself, so a
+//! lone request waits neither for a timer nor for another task.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock};
+use std::time::Duration;
 
 use booking::command::{ENTRY_WEIGHT_MAX, ReportDateMismatch};
 use booking::{Command, Request, rules_version};
@@ -13,6 +15,7 @@ use bytes::Bytes;
 use openraft::errors::ClientWriteError;
 use openraft::raft::{ClientWriteResponse, ClientWriteResult};
 use tokio::sync::{Notify, oneshot};
+use tokio::time::{Instant, timeout_at};
 
 use crate::command_result::{CommandResult, ProposalOutcome};
 use crate::encoding::codec;
@@ -31,6 +34,11 @@ pub const REQUESTS_MAX: usize = 256;
 /// nodes about 0.1 ms of CPU, however few requests it holds. With 64 clients and two cores shared by all nodes, filling
 /// entries gave 1.1 to 1.4 times as many holds as sending them at once, with no worse latency.
 pub const PIPELINE_THRESHOLD: usize = 128;
+/// After an entry with at least this many requests, the next one waits for more.
+const GATHER_AFTER: usize = 3;
+/// It waits until this percentage of their number has come again. With 16 to 256 clients, more was no faster.
+const GATHER_PERCENT: usize = 50;
+const GATHER_TIMEOUT: Duration = Duration::from_millis(1);
 /// Maximum size of the requests in an entry, unless a single request is larger.
 const ENTRY_BYTES_MAX: usize = 64 << 10;
 /// Maximum length of one tenant's queue. Requests of the class `New` may fill only half of it, which leaves room for
@@ -85,6 +93,8 @@ pub struct Queue {
     pub rotation: VecDeque<u128>,
     pub waiting: usize,
     pub in_flight: usize,
+    /// The number of requests that the next entry waits for, until `GATHER_TIMEOUT`.
+    pub expected: usize,
 }
 
 impl Queue {
@@ -106,10 +116,19 @@ impl Queue {
         Ok(())
     }
 
-    /// Whether to start an entry now: at once if none is in flight, otherwise only if enough requests are queued.
+    /// Whether to start an entry now: if none is in flight, once the expected requests are queued.
     pub fn should_start_entry(&self) -> bool {
-        let threshold = if self.in_flight == 0 { 1 } else { PIPELINE_THRESHOLD };
+        let threshold = if self.in_flight == 0 { self.expected.max(1) } else { PIPELINE_THRESHOLD };
         self.waiting >= threshold && self.in_flight < IN_FLIGHT_MAX
+    }
+
+    /// Records that an entry with this many requests is done. Without the wait, callers settle into two groups that
+    /// take turns, and need more entries.
+    pub fn complete_entry(&mut self, requests: usize) {
+        self.in_flight = self.in_flight.saturating_sub(1);
+        if self.in_flight == 0 && requests >= GATHER_AFTER {
+            self.expected = (self.waiting + requests * GATHER_PERCENT / 100).min(PIPELINE_THRESHOLD);
+        }
     }
 
     /// Dequeues the requests for the next entry, round-robin across tenants.
@@ -138,6 +157,7 @@ impl Queue {
             }
         }
         self.waiting -= packed.len();
+        self.expected = 0;
         packed
     }
 }
@@ -306,8 +326,8 @@ impl Proposer {
     fn complete_entry(&self, replies: Vec<ReplyTo>, result: Option<ClientWriteResult<Types>>) {
         let more = {
             let mut queue = lock(&self.queue);
-            queue.in_flight = queue.in_flight.saturating_sub(1);
-            queue.waiting > 0
+            queue.complete_entry(replies.len());
+            queue.waiting > 0 || queue.expected > 0
         };
         if more {
             self.wake.notify_one();
@@ -326,8 +346,22 @@ impl Proposer {
 
     /// Proposes queued requests whenever an entry completes or this node becomes ready to lead.
     pub(crate) async fn run(self: Arc<Self>) {
+        // The number of entries before the one that is gathering requests, and when it stops.
+        let mut gathering: Option<(u64, Instant)> = None;
         loop {
-            self.wake.notified().await;
+            match gathering {
+                None => self.wake.notified().await,
+                Some((_, until)) => drop(timeout_at(until, self.wake.notified()).await),
+            }
+            gathering = {
+                let mut queue = lock(&self.queue);
+                let entries = self.entries.load(Ordering::Relaxed);
+                let begun = gathering.filter(|(before, _)| *before == entries);
+                if begun.is_some_and(|(_, until)| until <= Instant::now()) {
+                    queue.expected = 0;
+                }
+                (queue.expected > 0).then(|| begun.unwrap_or_else(|| (entries, Instant::now() + GATHER_TIMEOUT)))
+            };
             self.pump().await;
         }
     }

@@ -43,6 +43,20 @@ fn heavy_or_large_request_gets_its_own_entry() {
 }
 
 #[test]
+fn next_entry_waits_for_the_callers_of_a_full_one_but_not_of_a_lone_one() {
+    for (completed, waits_for) in [(1, 1), (2, 1), (8, 4), (1_000, PIPELINE_THRESHOLD)] {
+        let mut queue = Queue { in_flight: 1, ..Queue::default() };
+        queue.complete_entry(completed);
+        while !queue.should_start_entry() {
+            assert!(queue.push(0, queued(1, 1, 1)).is_ok());
+        }
+        assert_eq!(queue.pack(0).len(), waits_for);
+        assert!(queue.push(0, queued(1, 1, 1)).is_ok());
+        assert!(queue.should_start_entry());
+    }
+}
+
+#[test]
 fn next_entry_waits_to_fill_while_another_is_in_flight() {
     let mut queue = Queue::default();
     assert!(!queue.should_start_entry());
