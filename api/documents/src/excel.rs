@@ -7,7 +7,7 @@ use rust_xlsxwriter::{ExcelDateTime, Format as Style, Workbook, Worksheet};
 use crate::money::decimal_places;
 use crate::spreadsheet::Cell;
 
-/// It saves nearly as many bytes as the default level, in a third of the time.
+/// It saves nearly as many bytes as the default level, in much less time.
 pub(crate) const COMPRESSION_LEVEL: u8 = 2;
 
 pub struct ExcelWriter {

@@ -11,6 +11,7 @@ use booking::ids::{OrderId, OrganizationId};
 use booking::selling::orders::{Order, Payment};
 use documents::labels::payment_name;
 use documents::showtime_view::{ShowtimeView, order_showtimes};
+use futures_util::future::try_join_all;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use itertools::Itertools as _;
 use serde::Deserialize;
@@ -116,10 +117,8 @@ pub(crate) fn machine_readable_line(app: &App, state: &booking::State, order: &O
 #[error("the export was interrupted: {0:?}")]
 struct Interrupted(Problem);
 
-struct Chunk {
-    orders: Vec<Arc<Order>>,
-    state: Box<booking::State>,
-}
+/// Makes the lines of one order.
+type Lines = Arc<dyn Fn(&App, &booking::State, &Order) -> String + Send + Sync>;
 
 /// A running export: the orders that remain to be written.
 pub(crate) struct Export {
@@ -161,8 +160,9 @@ impl Export {
         app.selling.order_pool.run(read).await
     }
 
-    /// The orders of the next chunk, and a state that has what they refer to. `None` at the end.
-    async fn next_chunk(mut self) -> Result<Option<(Chunk, Self)>, Problem> {
+    /// The next chunk of the file. Signing tickets' codes takes longer than all else, so all threads of the pool share
+    /// it. Nothing is made ahead, because a job that waited for the pool would block it while the client is slow.
+    async fn next_chunk(mut self, lines: Lines) -> Result<Option<(String, Self)>, Problem> {
         if self.batch.as_slice().is_empty() {
             if self.after.is_none() {
                 return Ok(None);
@@ -170,15 +170,22 @@ impl Export {
             self = self.read_batch().await?;
         }
         let mut tickets = 0;
-        let orders = self.batch.by_ref().take_while_inclusive(|order| {
+        let is_within_chunk = |order: &Arc<Order>| {
             tickets += order.tickets.len();
             tickets < CHUNK_TICKETS
-        });
-        Ok(Some((Chunk { orders: orders.collect(), state: self.state.clone() }, self)))
+        };
+        let orders: Vec<_> = self.batch.by_ref().take_while_inclusive(is_within_chunk).collect();
+        let mut jobs = Vec::new();
+        for share in orders.chunks(orders.len().div_ceil(CONCURRENCY).max(1)).map(<[_]>::to_vec) {
+            let (app, state, lines) = (self.app.clone(), self.state.clone(), lines.clone());
+            let job = move || share.iter().map(|order| lines(&app, &state, order)).collect::<String>();
+            jobs.push(self.app.selling.order_pool.run(job));
+        }
+        let chunk = try_join_all(jobs).await?.concat();
+        Ok(Some((chunk, self)))
     }
 
-    /// Streams a CSV file that consists of `head` and the `lines` of each order. Signing a ticket's code takes longer
-    /// than all else, so the lines are made on all threads of the pool.
+    /// Streams a CSV file that consists of `head` and the `lines` of each order.
     pub(crate) fn into_csv_response(
         self,
         disposition: &'static str,
@@ -186,14 +193,8 @@ impl Export {
         lines: impl Fn(&App, &booking::State, &Order) -> String + Send + Sync + 'static,
     ) -> Response {
         let index = self.index;
-        let app = self.app.clone();
-        let lines = Arc::new(lines);
-        let format = move |Chunk { orders, state }| {
-            let (app, job_app, lines) = (app.clone(), app.clone(), lines.clone());
-            let job = move || orders.iter().map(|order| lines(&job_app, &state, order)).collect::<String>();
-            async move { app.selling.order_pool.run(job).await }
-        };
-        let rest = stream::try_unfold(self, Self::next_chunk).map_ok(format).try_buffered(CONCURRENCY);
+        let lines: Lines = Arc::new(lines);
+        let rest = stream::try_unfold(self, move |export| export.next_chunk(lines.clone()));
         let chunks = stream::iter([Ok(head)]).chain(rest).map_err(Interrupted);
         let mut response = Response::new(Body::from_stream(chunks));
         let headers = response.headers_mut();
