@@ -10995,7 +10995,7 @@ export interface components {
             fits: boolean;
             /** Format: int32 */
             line: number;
-            /** @description The value in the line that the finding is about. */
+            /** @description The value in the line that the finding is about. For `maybe_known` and `place_changed`, the earlier ticket. */
             says: string;
             /** @description `showtime` or `place` (not found), `taken` (not free, or in an earlier line), `code_twice`, `code_cut` (rounded by a spreadsheet), `price` (unreadable), `no_price` (the seat has no price here), `cancelled` (the showtime), `buyer` (invalid name, number or total), `quantity` (zero), `one_seat` (several tickets for one seat), `currency` (not the showtime's), `maybe_known` (it may be the imported ticket in `says`: answer with `is_new`), `owes` (unreadable, or the order's lines disagree), `address` (no usable e-mail address), `one_code` (several tickets with one code), `owes_more` (than the tickets cost), and `owes_changed`, `buyer_changed` or `place_changed` (an order that was imported before says otherwise, and stays as it is). */
             why: string;
