@@ -50,7 +50,13 @@ export const manual = (demo) => ({
     await page.getByRole('link', { name: 'Create a voucher', exact: true }).click();
     await page.getByRole('heading', { name: 'Create a voucher' }).first().waitFor();
     assert.equal(await page.getByText('Catalogue', { exact: true }).count(), 0, 'the viewer has only one group');
+    await page.getByText('This page searches one group').waitFor();
     await page.goBack();
+    await page.getByRole('link', { name: 'Create a voucher', exact: true }).waitFor();
+    assert.equal(await page.getByLabel('Search').inputValue(), 'post /VOUCHERS');
+    await page.getByLabel('Search').fill('hold seats');
+    assert.equal(await page.getByRole('row').first().getByRole('link').textContent(), 'Hold seats');
+    await page.getByLabel('Search').fill('');
     await page.getByRole('link', { name: 'Vouchers', exact: true }).click();
     await page.getByText('Introduction', { exact: true }).first().click();
     await page.getByLabel('Bearer Token').first().fill(demo.key);

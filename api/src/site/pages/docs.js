@@ -24,7 +24,7 @@ const STYLE = `
   :root { --scalar-font: system-ui, sans-serif; --scalar-font-code: ui-monospace, monospace; }
   :root { --scalar-custom-header-height: 44px; }
   #back { position: sticky; top: 0; z-index: 10; padding: 0 20px; font: 14px/44px var(--scalar-font); }
-  #back { background: var(--scalar-background-2); }
+  #back { background: var(--scalar-background-2); color: var(--scalar-color-2); white-space: nowrap; overflow: hidden; }
   #back a { color: var(--scalar-color-accent); }`;
 
 /** @param {string} id */
@@ -87,14 +87,15 @@ const link = (href, text) => Object.assign(element("a", text), { href });
 
 /** @param {Api} api */
 function showList(api) {
-  /** @type {Map<HTMLElement, string>} */
-  const searchTexts = new Map();
+  /** @type {{ row: HTMLElement, name: string, all: string }[]} */
+  const entries = [];
   const sections = api.tags.map((group) => {
     const rows = operationsIn(api, group).map(({ path, method, operation }) => {
       const verb = method.toUpperCase();
-      const name = link(`${fragmentOf(group)}/${verb}${path}`, operation.summary);
-      const row = element("tr", element("td", name), element("td", element("code", `${verb} ${path}`)));
-      searchTexts.set(row, [group.name, operation.summary, verb, path, operation.description].join(" ").toLowerCase());
+      const opener = link(`${fragmentOf(group)}/${verb}${path}`, operation.summary);
+      const row = element("tr", element("td", opener), element("td", element("code", `${verb} ${path}`)));
+      const name = `${operation.summary} ${verb} ${path}`.toLowerCase();
+      entries.push({ row, name, all: `${name} ${group.name} ${operation.description}`.toLowerCase() });
       return row;
     });
     const heading = element("h2", link(fragmentOf(group), group.name));
@@ -102,12 +103,21 @@ function showList(api) {
   });
   byId("list").append(...sections);
   byId("list").hidden = false;
-  byId("search").addEventListener("input", ({ target }) => {
-    const words = target.value.toLowerCase().split(" ");
-    for (const [row, text] of searchTexts) row.hidden = !words.every((word) => text.includes(word));
+  function filter() {
+    const words = byId("search").value.toLowerCase().split(" ");
+    const matches = (text) => words.every((word) => text.includes(word));
+    // Descriptions would bury an operation that is named so.
+    const field = entries.some(({ name }) => matches(name)) ? "name" : "all";
+    for (const entry of entries) entry.row.hidden = !matches(entry[field]);
     for (const section of sections) section.hidden = !section.querySelector("tr:not([hidden])");
     byId("status").textContent = sections.every(({ hidden }) => hidden) ? "No operation matches." : "";
-  });
+  }
+  byId("search").addEventListener("input", filter);
+  // Going back from the viewer loads the page again.
+  byId("list").addEventListener("click", () => history.replaceState({ search: byId("search").value, scrollY }, ""));
+  byId("search").value = history.state?.search ?? "";
+  filter();
+  scrollTo(0, history.state?.scrollY ?? 0);
 }
 
 /** @returns {Promise<Api>} */
@@ -133,6 +143,7 @@ function showViewer(api) {
   content.info.description = `${INTRODUCTION}\n\n${content.info.description}`;
   for (const id of ["plain", "plain-style"]) byId(id).remove();
   byId("back").hidden = false;
+  if (group) byId("back").append(" · This page searches one group");
   scrollTo(0, 0);
   addEventListener("hashchange", () => {
     const isOtherGroup = group && (groupInAddress(api) ?? group) !== group;
