@@ -1,4 +1,4 @@
-//! Compresses the files of an export into its ZIP stream. It has a thread of its own, because it is a third of the work.
+//! Compresses the files of an export into its ZIP stream. That is much of the work, so it has its own thread.
 
 use std::cell::Cell;
 use std::io::{self, BufWriter, Write};
