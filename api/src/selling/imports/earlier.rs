@@ -281,7 +281,9 @@ fn completions(
         let codes: Vec<_> = with_new_code.map(|(one, old)| (old.nth, one.identity.hash)).collect();
         // A buyer who is named on only some of an order's lines must not get the tickets of the others.
         let whole = pairs.iter().map(|(one, _)| one.order).all_equal_value().ok();
-        let buyer = whole.filter(|_| pairs.len() == state.old_codes(order).len()).and_then(|at| orders.get(at));
+        // An answer of staff only finds the most likely ticket, which may be somebody else's.
+        let certain = pairs.iter().filter(|(one, _)| matches!(one.verdict, Verdict::Same(_))).count();
+        let buyer = whole.filter(|_| certain == state.old_codes(order).len()).and_then(|at| orders.get(at));
         let lacks = |buyer: &&Buyer| state.order(order).is_some_and(|order| order.completion_by(buyer).is_some());
         let buyer = buyer.map(|order| &order.buyer).filter(lacks);
         (buyer.is_some() || !codes.is_empty()).then(|| ImportCompletion {

@@ -74,6 +74,15 @@ async fn an_address_on_one_line_does_not_get_the_tickets_of_the_others() {
 }
 
 #[tokio::test]
+async fn an_answer_about_a_doubtful_line_gives_its_address_to_no_earlier_order() {
+    let house = ImportFixture::start().await;
+    house.counts(&[house.line(2, "Ga Two", "Floor")]).await;
+    let answered = with(house.line(2, "Hal Three", "Floor"), &json!({"email": "hal@example.org", "is_new": false}));
+    assert_eq!(house.counts(&[answered]).await, [0, 1, 0]);
+    assert_ne!(get(&house.node, "orders").await["items"][0]["buyer"]["email"], "hal@example.org");
+}
+
+#[tokio::test]
 async fn a_corrected_name_seat_or_date_is_asked_about_and_never_left_out() {
     let house = ImportFixture::start().await;
     let (standing, seated) = (house.line(2, "Ga Two", "Floor"), house.line(3, "Be Two", "1-1"));
