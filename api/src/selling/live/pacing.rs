@@ -13,9 +13,9 @@ pub const TICK: Duration = Duration::from_millis(50);
 const FRAME_INTERVAL_MAX: Duration = Duration::from_secs(2);
 /// Without a limit, viewers slow down sales, and slow sales keep more viewers on the map.
 const FRAMES_PER_S_PER_THREAD: u32 = 4_000;
-/// A showtime gets no more frames a second than this in all, because writing them can cost as much as selling.
+/// Beyond this many frames a second a showtime's viewers get fewer, because writing them can cost as much as selling.
 const FRAMES_PER_S_PER_SHOWTIME: u32 = 1_000;
-/// Nobody chooses a seat more quickly than this, and the limit above adds no longer pause.
+/// The longest pause for that reason. Nobody chooses a seat more quickly.
 const UNNOTICED_PAUSE: Duration = Duration::from_millis(250);
 
 /// Remembers which showtimes have had their share of frames for now.
