@@ -5,12 +5,13 @@
   import { withChecked } from '$admin/kit/checked';
   import { Query } from '$admin/kit/query.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
-  import { type Performance, upcoming, whenOf } from './showtime-scope';
+  import { upcoming } from '$admin/shared/showtimes/programme';
+  import { type Performance, whenOf } from './showtime-scope';
   import { t } from 'texts:admin-house';
 
   type Props = { current: Performance; sameVenue?: boolean; onchange: (chosen: Performance[]) => void };
   let { current, sameVenue = false, onchange }: Props = $props();
-  const coming = Query.of(() => upcoming(current.event, sameVenue ? current.venue : undefined));
+  const coming = Query.of(() => upcoming({ event: current.event, venue: (sameVenue && current.venue) || undefined }));
   const run = $derived(coming.value ?? []);
   let scope: 'this' | 'all' | 'some' = $state('this');
   let ticked = $state([untrack(() => current.id)]);

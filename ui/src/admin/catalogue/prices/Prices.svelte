@@ -12,7 +12,7 @@
   import { type Edit, editOf, type Row, rowsForPlan } from '$admin/catalogue/showtime-changes/preview-rows';
   import { commonest } from '$admin/catalogue/showtimes/commonest';
   import { copyName } from '$admin/catalogue/showtimes/offered-plans';
-  import { datesOf, eventOf, events, listed } from '$admin/catalogue/showtimes/reading';
+  import { datesOf, eventOf, events } from '$admin/catalogue/showtimes/reading';
   import type { Showtime } from '$admin/catalogue/showtimes/series';
   import { draftsToSell } from '$admin/catalogue/showtimes/showtime-status';
   import Steps from '$admin/catalogue/showtimes/Steps.svelte';
@@ -22,6 +22,7 @@
   import Tabs from '$admin/catalogue/events/Tabs.svelte';
   import Head from '$admin/shared/navigation/Head.svelte';
   import { isLetter } from '$admin/shared/navigation/shortcuts.svelte';
+  import { upcoming } from '$admin/shared/showtimes/programme';
   import { each } from '$admin/catalogue/plan-editor/dates';
   import { costsMoney } from '$domain/showtimes/sale';
   import { method } from '$admin/shared/payments/method';
@@ -124,8 +125,8 @@
   }
   async function read(): Promise<void> {
     if (id) return void ([ownEvents, dates] = await Promise.all([Promise.all([eventOf(id)]), datesOf(id)]));
-    const [all, upcoming] = await Promise.all([events(), listed({ from: new Date().toISOString() })]);
-    dates = upcoming.filter((one) => asked.includes(one.id));
+    const [all, ahead] = await Promise.all([events(), upcoming()]);
+    dates = ahead.filter((one) => asked.includes(one.id));
     ownEvents = all.filter((one) => dates.some((date) => date.event === one.id));
   }
   async function load(): Promise<void> {

@@ -2,19 +2,16 @@
 <script lang="ts">
   import { untaxedAmong } from '$admin/catalogue/events/untaxed';
   import ChangePreviewDialog from '$admin/catalogue/showtime-changes/ChangePreviewDialog.svelte';
-  import { listed } from '$admin/catalogue/showtimes/reading';
   import Loaded from '$admin/kit/Loaded.svelte';
   import { Query } from '$admin/kit/query.svelte';
+  import { upcoming } from '$admin/shared/showtimes/programme';
   import { cluster } from '$lib/api/clock';
   import type { Defaults } from './defaults';
   import { t } from 'texts:admin-prices';
 
   let { taxes }: { taxes: Defaults['taxes'] } = $props();
   let isReviewing = $state(false);
-  const untaxed = Query.of(async () => {
-    const now = cluster.now();
-    return untaxedAmong(await listed({ from: new Date(now).toISOString() }), [], now);
-  });
+  const untaxed = Query.of(async () => untaxedAmong(await upcoming(), [], cluster.now()));
   const edits = $derived(untaxed.value?.map(({ id }) => ({ id, patch: { taxes } })) ?? []);
 
   function close(): void {

@@ -3,9 +3,9 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { type Problem, problemOf } from '$lib/api/problem';
   import { date as shown, dayShort, time } from '$lib/i18n/format';
-  import { language } from '$lib/i18n/words.svelte';
+  import { language, say } from '$lib/i18n/words.svelte';
   import Exact from '$lib/components/Exact.svelte';
-  import { every, type Listed } from '$admin/shared/showtimes/programme';
+  import { type Listed, upcoming } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { repeat } from '$admin/kit/repeat.svelte';
   import { organization } from '$admin/shared/session/session.svelte';
@@ -38,7 +38,7 @@
         cursor = page.next_cursor ?? undefined;
         if (!whole) events = [...read];
       }
-      dates = await every({ from: new Date(Date.now()).toISOString() });
+      dates = await upcoming();
       [events, whole, problem] = [read, true, undefined];
     } catch (error) {
       problem = problemOf(error);
@@ -58,7 +58,7 @@
           <tr data-event={event.id}>
             <th scope="row" class="grow"><a href="/admin/event/{event.id}">{event.title}</a></th>
             <td>{#if event.state === 'published'}{word('programme.event.published')}{:else}<span class="tag plain">{word(event.state === 'archived' ? 'programme.event.archived' : 'programme.is.draft')}</span>{/if}</td>
-            <td class="next">{#if next}{day(next)}, <Exact text={time(next.starts_at, next.zone ?? 'UTC')} />{:else if whole}<span class="dim">{word('programme.ahead.none')}</span>{/if}</td>
+            <td class="next">{#if next?.state === 'postponed'}{say('state.postponed')}{:else if next}{day(next)}, <Exact text={time(next.starts_at, next.zone ?? 'UTC')} />{:else if whole}<span class="dim">{word('programme.ahead.none')}</span>{/if}</td>
             <td class="n wide-only">{n(dates.length)}</td>
             <td class="n" data-name={word('programme.sold')}>{dates.length ? n(sold(dates)) : '–'}</td>
             <td class="dim of">{#if all}{word('programme.of', { n: all })}&nbsp;<span class="fill" style:--part="{Math.floor((taken(dates) / all) * 100)}%" aria-hidden="true"></span>{/if}</td>

@@ -15,6 +15,10 @@ test('the next to play comes first, then what has no dates yet, and last what wa
   expect([finds(found[0]!, 'studio so'), finds(found[2]!, 'studio')]).toEqual([true, false]);
 });
 
+test('a postponed date counts although its old day has passed', () => {
+  expect(seasons([event('ill')], [date('ill', '01', { state: 'postponed' })], NOW)[0]?.dates).toHaveLength(1);
+});
+
 test('sums are those of all dates, each currency by itself', () => {
   const dates = [date('a', '09'), date('a', '10'), date('b', '10', { takings: { amount: 700, currency: 'GBP' } }), date('c', '10', { takings: null })];
   expect([sold(dates), seats(dates), takings(dates)]).toEqual([20, 60, '€100.00 + £7.00']);

@@ -11,7 +11,7 @@ export type Season = { event: Schemas['Event']; dates: Listed[] };
 /** By their next date; then those that have none, the newest first; what was put away comes last. */
 export function seasons(events: Schemas['Event'][], dates: Listed[], now: number): Season[] {
   const of = new Map<string, Listed[]>(events.map(({ id }) => [id, []]));
-  for (const date of dates) if (date.state !== 'cancelled' && !isOver(date, now)) of.get(date.event)?.push(date);
+  for (const date of dates) if (date.state === 'postponed' || (date.state !== 'cancelled' && !isOver(date, now))) of.get(date.event)?.push(date);
   const rank = ({ event, dates: [next] }: Season) => (event.state === 'archived' ? 2 : next ? 0 : 1);
   const start = ({ event, dates: [next] }: Season) => (next ? Date.parse(next.starts_at) : -Date.parse(event.created_at));
   return events.map((event) => ({ event, dates: of.get(event.id) ?? [] })).sort((a, b) => rank(a) - rank(b) || start(a) - start(b));

@@ -29,4 +29,4 @@ export class Catalogue {
     }));
   }
 }
-export const toCome = (date: Showtime): boolean => Date.parse(date.starts_at) > Date.now() && date.state !== 'cancelled';
+export const toCome = (date: Showtime): boolean => date.state === 'postponed' || (Date.parse(date.starts_at) > Date.now() && date.state !== 'cancelled');

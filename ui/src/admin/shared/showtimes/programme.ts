@@ -1,5 +1,6 @@
 //! The showtimes of one's organization by their start, a page at a time: a house may have thousands.
 import { client, given, type Schemas } from '$lib/api/client';
+import { cluster } from '$lib/api/clock';
 import { look } from '$admin/shared/example/example.svelte';
 import { organization } from '$admin/shared/session/session.svelte';
 
@@ -67,11 +68,15 @@ export async function programme(most: number): Promise<Listed[]> {
   return read.all;
 }
 
-/** All that have not been over for long, and are not cancelled. A postponed one is not over, whatever its old date. */
-export const playing = async (search: Search = {}): Promise<Dated[]> => (await Promise.all([
+/** All that are still to be played. A postponed one is among them whatever its old date, and comes last. */
+export const upcoming = async ({ from = new Date(cluster.now()).toISOString(), ...search }: Search = {}): Promise<Listed[]> => (await Promise.all([
+  every({ ...search, state: 'draft,on_sale,closed', from }),
   every({ ...search, state: 'postponed' }),
-  every({ ...search, state: 'draft,on_sale,closed', from: new Date(Date.now() - OVER_MS).toISOString(), running: true }),
-])).flat().sort((a, b) => a.starts_at.localeCompare(b.starts_at))
+])).flat();
+
+/** The same by date, with those that have not been over for long. */
+export const playing = async (search: Search = {}): Promise<Dated[]> => (await upcoming({ ...search, from: new Date(Date.now() - OVER_MS).toISOString(), running: true }))
+  .sort((a, b) => a.starts_at.localeCompare(b.starts_at))
   .map((showtime) => ({ showtime, event: { title: showtime.title }, zone: showtime.zone ?? 'UTC' }));
 
 /** A showtime with its event, by its id. */
