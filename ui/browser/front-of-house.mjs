@@ -108,6 +108,7 @@ export const frontOfHouse = (demo) => ({
     await page.goto(`${demo.url}/admin`);
     await page.locator('[data-need=ring]', { hasText: '2 people to ring' }).getByRole('link').click();
     await shows(page.locator('[data-outcome=undecided]'), '3');
+    assert.equal(await page.locator('[data-outcome]').count(), 1, 'an outcome without tickets is left out');
     await page.locator('[data-call=no_contact]', { hasText: 'Walter Upp' }).waitFor();
     await page.locator('a[href="tel:02079460555"]').waitFor();
     assert.equal(await page.getByRole('link', { name: 'Sell', exact: true }).count(), 0);

@@ -8,7 +8,7 @@
   import type { Shown } from '$admin/shared/showtimes/programme';
   import Refusal from '$admin/kit/Refusal.svelte';
   import CallListItem from './CallListItem.svelte';
-  import { changeInWords, OUTCOMES } from './outcomes';
+  import { changeInWords } from './outcomes';
   import { t } from 'texts:admin-calls';
 
   let { shown }: { shown: Shown } = $props();
@@ -36,9 +36,7 @@
   const toRing = $derived(having('to_ring', 'rung'));
   const unreachable = $derived(having('no_contact'));
   const change = $derived(changeInWords({ ...shown.showtime, title: shown.event.title, zone: shown.zone }));
-  const hasOutcomes = $derived(
-    !!shown.showtime.choice || !!list?.outcomes.some(({ outcome }) => outcome !== 'undecided'),
-  );
+  const hasOutcomes = $derived(list?.outcomes.some(({ outcome }) => shown.showtime.choice || outcome !== 'undecided'));
 
   async function tick(call: Schemas['Call'], box: HTMLInputElement): Promise<void> {
     const [path, rung] = [{ showtime: shown.showtime.id, call: call.id }, box.checked];
@@ -88,12 +86,11 @@
   {#if hasOutcomes}
     <h2 class="outcomes">{t('calls.outcomes')}</h2>
     <dl class="figures">
-      {#each OUTCOMES as outcome (outcome)}
-        {const count = $derived(outcomes.find((one) => one.outcome === outcome))}
+      {#each outcomes as { outcome, tickets, orders } (outcome)}
         <div>
           <dt>{t(`calls.outcome.${outcome}`)}</dt>
-          <dd data-outcome={outcome}>{count?.tickets ?? 0}</dd>
-          {#if count}<dd>{t('calls.orders', { n: count.orders })}</dd>{/if}
+          <dd data-outcome={outcome}>{tickets}</dd>
+          <dd>{t('calls.orders', { n: orders })}</dd>
         </div>
       {/each}
     </dl>

@@ -2,15 +2,6 @@ import type { Schemas } from '$lib/api/client';
 import { dayShort, time } from '$lib/i18n/format';
 import { t } from 'texts:admin-calls';
 
-export const OUTCOMES = [
-  'undecided',
-  'exchanged',
-  'credit',
-  'refunded',
-  'donated',
-  'automatic',
-] as const satisfies Schemas['TicketOutcome'][];
-
 /** The tickets of each outcome, as in "Undecided: 4 tickets · Refunded: 1 ticket". */
 export const outcomesInWords = (counts: Schemas['OutcomeCount'][]): string =>
   counts.map(({ outcome, tickets: n }) => `${t(`calls.outcome.${outcome}`)}: ${t('places.n', { n })}`).join(' · ');
