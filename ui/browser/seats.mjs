@@ -159,9 +159,17 @@ async function checkFocusIsVisible(page, what) {
 export const seats = (demo) => ({
   'seats: a hold whose answer never came is the buyer’s after a reload': async () => {
     const page = await openSeats(demo, await performance(demo));
+    await findBest(page);
+    await page.context().setOffline(true);
+    await page.getByRole('button', { name: 'Add to basket' }).click();
+    const offline = page.locator('.pick-bar').getByText('You are offline');
+    await offline.waitFor({ timeout: 30_000 });
+    await page.context().setOffline(false);
+    await offline.waitFor({ state: 'detached' });
+
     let placed;
     await page.route('**/holds', async (route) => (placed = await (await route.fetch()).json()));
-    await takeBest(page);
+    await page.getByRole('button', { name: 'Add to basket' }).click();
     await until('the hold is placed', () => placed);
     await page.reload();
     await page.unrouteAll({ behavior: 'ignoreErrors' });

@@ -123,6 +123,9 @@
     if (step === 'party' && (!selection.atPlan || !canChoose)) history.back();
     else if (step) void showPlan(step === 'plan');
   }
+  function forgetOffline(): void {
+    if (selection.refusal?.code === 'offline') selection.refusal = undefined;
+  }
   const showOnly = (filter: Filter) => whenReady(({ setFilter }) => setFilter(selection, filter, canChoose));
   function chooseArea(index: number): void {
     const area = house.areas.find((one) => one.index === index);
@@ -130,7 +133,7 @@
   }
 </script>
 
-<svelte:window onpopstate={followHistory} onclickcapture={checkLeaving} />
+<svelte:window onpopstate={followHistory} onclickcapture={checkLeaving} ononline={forgetOffline} />
 
 {#snippet icon(path: string)}<svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={path} /></svg>{/snippet}
 
