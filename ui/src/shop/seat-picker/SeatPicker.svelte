@@ -107,7 +107,7 @@
   async function act(): Promise<void> {
     if (selection.busy) return;
     if (!missing) return selection.isInBasket ? go('/basket') : add();
-    await whenReady(({ findBest }) => findBest(selection));
+    await whenReady(({ findBestInstead }) => findBestInstead(selection));
     if (!missing && !house.count) await add();
   }
   async function showPlan(atPlan: boolean): Promise<void> {

@@ -2,7 +2,7 @@
 export { default as CannotPay } from './ShowtimeUnpayableNotice.svelte';
 export { default as Areas } from './StandingAreaPicker.svelte';
 export { default as Chosen } from './ChosenPlaceList.svelte';
-export { chooseArea, findBest, frame, setFilter, setNeed, toggleSeat } from './find-places';
+export { chooseArea, findBest, findBestInstead, frame, setFilter, setNeed, toggleSeat } from './find-places';
 export { default as Notices } from './SeatSelectionNotices.svelte';
 export { default as PromoCode } from './PromoCodeForm.svelte';
 export { default as Questions } from './SeatSelectionQuestions.svelte';

@@ -109,6 +109,14 @@ export function findBest(selection: Selection, like?: Line[], said = '', chairs 
   selection.refusal = { code: chairs ? 'no-wheelchair' : 'not-enough-places', status: 409 };
 }
 
+/** The best seats are for the whole party, so they may not include those that the buyer has chosen. */
+export function findBestInstead(selection: Selection): void {
+  const chosen = [...selection.seats];
+  findBest(selection);
+  const n = chosen.filter((seat) => !selection.seats.has(seat)).length;
+  if (n) selection.said = `${t('best.instead', { n })} ${selection.said}`.trim();
+}
+
 /** Puts those without a place into the area, or everybody if all have one. */
 export function chooseArea(selection: Selection, area: Area): void {
   const { missing, lines, size, live } = selection;

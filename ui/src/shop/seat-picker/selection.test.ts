@@ -5,7 +5,7 @@ import type { Hold } from '$shop/basket/store.svelte';
 import { loadWords } from '$lib/i18n/words.svelte';
 import { COMPANION, FREE, House, SOLD } from '$domain/seat-map/house';
 import { tiersOf } from '$domain/seat-map/tiers';
-import { findBest, findWithoutSpace, setFilter, setNeed, toggleSeat } from './find-places';
+import { findBest, findBestInstead, findWithoutSpace, setFilter, setNeed, toggleSeat } from './find-places';
 import type { LiveSeats } from './live-seats.svelte';
 import { savedSelection, Selection } from './selection.svelte';
 import { setSpaces } from './wheelchair-spaces';
@@ -116,6 +116,18 @@ test('proposed seats that are taken are replaced, and seats that the buyer chose
   selection.house.states[11] = SOLD;
   selection.dropTaken();
   expect([selection.missing, selection.lost]).toMatchObject([1, [{ seat: 11 }]]);
+});
+
+test('the buyer is told when the best seats replace one that they chose, and only then', () => {
+  const selection = open();
+  toggleSeat(selection, 11);
+  findBestInstead(selection);
+  expect([...selection.seats]).toEqual([2, 3]);
+  expect(statusLine(selection)).toBe('We’ve replaced the seat you chose with the best available.');
+
+  toggleSeat(selection, 3);
+  findBestInstead(selection);
+  expect([[...selection.seats], selection.said]).toEqual([[2, 3], '']);
 });
 
 test('a choice survives a reload, unless the basket has changed since', () => {
