@@ -1,7 +1,11 @@
 // Tells the records of a list from the headings that stand between them.
-import type { Line } from '$admin/shared/spreadsheets/table';
+import { TOTAL } from '$admin/shared/spreadsheets/columns';
+import { type Line, squeezed } from '$admin/shared/spreadsheets/table';
 
 const filled = (cells: string[]) => cells.filter(Boolean);
+
+/** A code such as SUM-2026 is no total. */
+export const saysTotal = (text = ''): boolean => TOTAL.test(squeezed(text)) && !/^[\w-]+\d$/.test(text);
 
 /**
  * The lines below the headings. Those that repeat the headings are no records, and neither are those with one cell,

@@ -92,3 +92,19 @@ test.each([
 ])('finds both addresses in %s', (cell) =>
   expect(read('Name,E-mail', `Jo,${cell}`)[0]?.details.emails).toEqual(['a@example.org', 'b@example.org']),
 );
+
+test.each([
+  ['Name,Phone', 'Jo Ash,0171 234567', 'Total,1'],
+  ['Name,E-mail', 'Jo Ash,jo@example.org', 'Summe,1'],
+  ['Name,Town', 'Jo Ash,Ely', 'Total members,1'],
+  ['Customer number,Name', '7,Jo Ash', 'Gesamt:,1 Kunde'],
+  ['Ad,Telefon', 'Jo Ash,0171 234567', 'Toplam üye,1'],
+])('under %s and %s, “%s” is no customer', (...lines) => {
+  expect(read(...lines).map(({ details }) => details.name)).toEqual(['Jo Ash']);
+});
+
+test.each([
+  ['Surname,First name', 'Sum,Wai'],
+  ['Name,Phone', 'Total,0171 234567'],
+  ['Name,E-mail', 'Total,events@example.org'],
+])('under %s, “%s” is no total', (...lines) => expect(read(...lines)).toMatchObject([{ refused: undefined }]));

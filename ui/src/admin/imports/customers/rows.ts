@@ -1,8 +1,7 @@
 // Turns the lines of a file into the customers that the server takes.
 import { CHANNELS } from '$domain/marketing/channels';
 import { fold } from '$admin/kit/fold';
-import { TOTAL } from '$admin/shared/spreadsheets/columns';
-import { type Line, squeezed } from '$admin/shared/spreadsheets/table';
+import type { Line } from '$admin/shared/spreadsheets/table';
 import type { Details } from '$admin/shared/customers/customer';
 import { addressColumns, addressesOf } from './address';
 import { cleaned, isEmail } from '$admin/shared/spreadsheets/cells';
@@ -10,7 +9,7 @@ import type { Column } from './columns';
 import { type Wishes, wishesReader } from './consents';
 import { type Cells, detailsOf, phonesOf } from './details';
 import { type Doubt, doubtsReader } from './consent-doubts';
-import { recordsIn } from './records';
+import { recordsIn, saysTotal } from './records';
 import { isRounded, withSharedRefusals } from './refusals';
 import { dividerIn } from './remarks';
 import { withoutDoubtful } from './withheld-consents';
@@ -25,6 +24,12 @@ function faultOf({ name, emails }: Details, cells: Cells): Reason | undefined {
   if (!name && !emails.length) return 'name';
   if (!emails.every(isEmail)) return 'email';
   return phonesOf(cells).some(isRounded) ? 'phone' : undefined;
+}
+
+/** A total's figures may stand in any column. Sum is also a surname, so whoever can be reached is kept. */
+function isTotal(cells: string[], { name, emails, phone }: Details): boolean {
+  if (emails.some(isEmail) || /(\d\D*){6}/.test(phone)) return false;
+  return saysTotal(name) || (saysTotal(cells.find(Boolean)) && /^$|\d/.test(name));
 }
 
 function headingRow(line: number, cells: string[]): Row {
@@ -57,7 +62,7 @@ export function rowsOf(lines: Line[], header: number, columns: Column[]): Row[] 
     if (!byMeaning.has('emails')) byMeaning.set('emails', byMeaning.get('refusal_email')?.filter(isEmail) ?? []);
     const cells: Cells = (meaning) => byMeaning.get(meaning) ?? [];
     const details = detailsOf(cells, addressesOf(places, texts));
-    if (!details.emails.length && !details.phone && TOTAL.test(squeezed(details.name))) return [];
+    if (isTotal(raw, details)) return [];
     const { isUnreadable, ...wishes } = wishesOf(texts, details.tags);
     // People hide or strike out those who have left the list.
     const refused = hidden || struck ? 'hidden' : (faultOf(details, cells) ?? (isUnreadable ? 'consent' : undefined));

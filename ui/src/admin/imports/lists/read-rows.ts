@@ -3,8 +3,8 @@ import { LANGUAGES } from '$lib/i18n/words.svelte';
 import { cleaned } from '$admin/shared/spreadsheets/cells';
 import type { Column as CustomerColumn } from '$admin/imports/customers/columns';
 import { detailsOf } from '$admin/imports/customers/details';
+import { saysTotal } from '$admin/imports/customers/records';
 import { rowsOf as peopleIn } from '$admin/imports/customers/rows';
-import { TOTAL } from '$admin/shared/spreadsheets/columns';
 import { t } from 'texts:admin-moving';
 import { type First, whenOf } from '$admin/imports/tickets/when';
 import { type Line, squeezed } from '$admin/shared/spreadsheets/table';
@@ -22,9 +22,6 @@ export type Reading = {
   target?: string;
 };
 
-/** A code such as SUM-2026 is no total. */
-const isTotal = (text = '') => TOTAL.test(squeezed(text)) && !/^[\w-]+\d$/.test(text);
-
 export function rowsIn<R extends Row>(kind: Pick<Kind<R>, 'fields' | 'rowsOf'>, reading: Reading): R[] {
   const { lines, header, columns, mappings, first } = reading;
   const own = columns.filter(({ meaning }) => meaning in kind.fields);
@@ -36,7 +33,7 @@ export function rowsIn<R extends Row>(kind: Pick<Kind<R>, 'fields' | 'rowsOf'>, 
     const textOf = ({ at, heading }: Column) => (cells[at] === heading ? '' : cleaned(cells[at] ?? ''));
     const known = people.get(line);
     // A seat or a card without a name is reported, unlike a title or a total.
-    if (!known && (line <= header || !own.some(textOf) || isTotal(cells.find(Boolean)))) return [];
+    if (!known && (line <= header || !own.some(textOf) || saysTotal(cells.find(Boolean)))) return [];
     const answers = mappings.map((mapping) => answerFor(mapping, textOf(mapping.column)) ?? LEAVE_OUT);
     const cell = (field: string) =>
       answers[mappings.findIndex(({ column }) => column.meaning === field)] ??

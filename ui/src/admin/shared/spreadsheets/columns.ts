@@ -85,7 +85,7 @@ export type Entry = Record<Column, string> & { line: number; count: number; cove
 export const isTicket = (of: Entry): boolean => !!(of.code || of.order || of.place || of.seat || of.name || of.first_name || of.email || (of.quantity && (of.ticket_type || of.category || of.section || of.event || of.date)));
 export const ticketsIn = (entries: Entry[]): number => entries.reduce((sum, of) => sum + (isTicket(of) ? of.count || 1 : 0), 0);
 
-export const TOTAL = /^((grand|sub)?totals?|sum|(zwischen|gesamt)?summe|(ins)?gesamt|(ara|genel)?toplam)\d*(tickets|orders|sales|sold|paid|karten|bestellungen|bilet)?\d*$/;
+export const TOTAL = /^((grand|sub)?totals?|sum|(zwischen|gesamt)?summe|(ins)?gesamt|(ara|genel)?toplam)\d*(tickets|orders|sales|sold|paid|customers|members|subscribers|vouchers|amount|balance|karten|bestellungen|kunden|mitglieder|abonnenten|gutscheine|betrag|bilet|müşteri|üye|abone|tutar)?\d*$/;
 /** Without full-width or invisible characters, a dash that stands for nothing, or the `="007"` or `'007` that keeps a spreadsheet from dropping zeros. */
 export const tidy = (cell: string): string => cell.normalize().replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize('NFKC')).replace(/[\u200b\ufeff]/g, '').replace(/\s+/g, ' ').trim()
   .replace(/^="(.*)"$|^'(\d+)$|^[-–—`]+$/, '$1$2');
