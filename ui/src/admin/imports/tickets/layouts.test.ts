@@ -1,5 +1,7 @@
 // Reports of other ticket systems have blocks, ranges of seats and headings of their own.
 import { expect, test } from 'vitest';
+import { MEANT } from '$admin/shared/spreadsheets/columns';
+import { tableOf } from '$admin/shared/spreadsheets/table';
 import { rangesOf } from './review';
 import { read } from './testing';
 import { nameCandidates, ticketColumns, TICKETS } from './ticket-file-format';
@@ -39,4 +41,16 @@ test.each([
 ])('the names in %j may be in %j', (file, headings) => {
   const columns = ticketColumns(TICKETS.linesOf(file), 1, {});
   expect(nameCandidates(columns).map(({ heading }) => heading)).toEqual(headings);
+});
+
+test.each([
+  ['Order,Row,Start,End', '1,B,4,5', ''],
+  ['Order,Datum,Start,Uhrzeit', '1,5.1.2099,4,19:30', ''],
+  ['Order,Event date,Start', '1,2099-01-05,19:30', 'time'],
+  ['Order,Date,Start', '1,2099-01-05,7.30pm', 'time'],
+  ['Order,Event,Start', '1,Lear,2099-01-05 19:30', 'date'],
+])('“Start” in %s is read by what it holds: %s', (headings, line, meaning) => {
+  const columns = ticketColumns(tableOf(`${headings}\n${line}`, MEANT), 1, {});
+  const start = columns.find(({ heading }) => heading === 'Start');
+  expect([start?.meaning, start?.asks]).toEqual([meaning, undefined]);
 });

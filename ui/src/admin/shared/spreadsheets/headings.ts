@@ -76,6 +76,7 @@ export const isReceivedHeading = (heading: string): boolean =>
   RECEIVED.split(' ').includes(squeezed(bareHeading(heading)));
 
 const isNumeric = (value: string): boolean => /^\D{0,4}\d[\d.,' ]*\D{0,4}$/.test(value);
+const isTimeOfDay = (value: string): boolean => /^\d\d?[:.]\d\d(:\d\d)? ?\p{L}{0,3}$/u.test(value);
 
 function sampleOf(rows: Line[], at: number): string[] {
   const values: string[] = [];
@@ -109,6 +110,11 @@ export function preferredColumns(
     else if (meant.get(key) === 'cancelled') chosen[key] = 'cancelled';
     // A discount is either the name of a ticket type or an amount.
     else if (/^(discount|ermäßigung)$/.test(key) && values.every(isNumeric)) chosen[key] = '';
+    // "Start" may also head a time of day, or the first of several seats.
+    else if (/^(starts?|beginn?)$/.test(key) && values.length) {
+      if (values.every((value) => /^\d{1,3}(\.0)?$/.test(value))) chosen[key] = '';
+      else if (values.every(isTimeOfDay) && !keys.some((other) => meant.get(other) === 'time')) chosen[key] = 'time';
+    }
   }
   // In Hi.Events' list of orders, the public id is the order's and not a ticket's.
   if (keys.includes('totalbeforeadditions')) chosen.publicid = 'order';
