@@ -4,6 +4,7 @@ import { inflateRawSync } from 'node:zlib';
 import { button, clerk, look } from './clerk.mjs';
 import { api } from './demo.mjs';
 import { newHouse } from './season.mjs';
+import { SMALL_PHONE } from './views.mjs';
 
 const PAGE = '/admin/move-in/tickets';
 const LEAR = 'Lear,Barn,2099-01-05 19:30';
@@ -65,6 +66,9 @@ export const movingAgain = (demo) => ({
     await page.getByText('Enter the full price of each price band').waitFor();
     await page.getByLabel('Also sell “Child” online for €20').check();
     await look(page, 'tickets-prices');
+    await page.setViewportSize(SMALL_PHONE.viewport);
+    const overflow = (table) => table.scrollWidth - table.clientWidth;
+    assert.equal(await page.locator('[data-new] .table-scroll').evaluate(overflow), 0);
     await fullPrice(page, 'Back').fill('25');
     await button(page, /^Create 1 performance/).click();
     await finish(page, 4);

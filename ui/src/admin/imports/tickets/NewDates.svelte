@@ -90,17 +90,17 @@
   {#if dates.length}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="table-scroll" tabindex="0" role="region" aria-label={word('moving.count.date', { n: dates.length })}>
-      <table class="list-table">
+      <table class="list-table cards">
         <thead><tr><th scope="col">{word('moving.start')}</th><th scope="col">{word('moving.column.event')}</th><th scope="col">{word('moving.column.venue')}</th><th scope="col">{word('moving.plan')}</th><th scope="col">{word('moving.prices')}</th></tr></thead>
         <tbody>
           {#each dates as { shows, starts_at, title, event, hall, plan, tiers, bands, unpriced } (shows[0])}
             {@const open = [...bands.map(({ category }) => category).filter((name) => !tiers.some((tier) => tier.categories.includes(name))), ...unpriced]}
             {@const when = `${date(starts_at, hall.zone, { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })}, ${time(starts_at, hall.zone)}`}
             <tr>
-              <th scope="row"><Exact text={when} /></th>
+              <th scope="row" class="whole"><Exact text={when} /></th>
               <td>{@render named(title, !event)}</td>
               <td>{@render named(hall.name, hall.venue === CREATE)}</td>
-              <td>
+              <td class="whole" data-name={word('moving.plan')}>
                 {#if plan === CREATE}{word('moving.plan.new')}
                 {:else if hall.plans.length > 1}
                   <label class="field"><span class="vh">{word('moving.plan.of', { name: `${title}, ${when}` })}</span>
@@ -108,7 +108,7 @@
                   </label>
                 {:else}<Exact text={hall.plans[0]?.name ?? ''} />{/if}
               </td>
-              <td>
+              <td class="whole">
                 {#each tiers as { id, name, ticket_types: types } (id)}{#if types}<div><Exact text="{name}: {types.map(priced).join(' · ')}" /></div>{/if}{/each}
                 {#if open.length}<div class="dim">{word('moving.unpriced', { names: list(open) })}</div>{/if}
               </td>
