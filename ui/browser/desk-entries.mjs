@@ -72,7 +72,8 @@ export const deskEntries = (demo) => ({
     await enter('r', dialog, 'Ann Other', '0172 6666666');
     await button(dialog, 'Choose Peter Lang').click();
     await shows(dialog.locator('[data-chosen] a'), 'Peter Lang');
-    const { customer } = await created(page, '/reservations', () => page.keyboard.press('Enter'));
+    const { customer, phone } = await created(page, '/reservations', () => page.keyboard.press('Enter'));
+    assert.equal(phone, '0172 6666666');
     assert.deepEqual([customer, await record(peter), page.complaints], [peter, 'Peter Lang,', []]);
 
     // Without a name, nothing says that the number and the yes are Peter's.

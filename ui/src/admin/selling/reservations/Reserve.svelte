@@ -8,7 +8,7 @@
   import Exact from '$lib/components/Exact.svelte';
   import { Work } from '$lib/components/work.svelte';
   import Confirm from '$admin/kit/Confirm.svelte';
-  import { type Caller, callerOf, ifNameDiffers, recognised, renamed, setContact, suggested } from '$admin/shared/customers/caller';
+  import { type Caller, callerOf, ifNameDiffers, meant, recognised, renamed, setContact, suggested } from '$admin/shared/customers/caller';
   import CallerRecord from '$admin/customers/records/CustomerRecordFields.svelte';
   import Chosen from '$admin/shared/customers/ChosenCustomerCard.svelte';
   import WhoIsMeant from '$admin/shared/customers/CustomerMatchPicker.svelte';
@@ -101,7 +101,7 @@
   <DeadlineFields bind:deadline {dates} {zone} />
   <label class="field"><span>{word('reserve.note')} <span class="dim">{say('optional')}</span></span><input maxlength="500" autocomplete="off" bind:value={who.note} /></label>
   <CallerRecord caller={who} onanswers={(answers) => (who.answers = answers)} />
-  {#if work.problem?.reason === 'name-differs'}<WhoIsMeant problem={work.problem} caller={who} isReserving onpick={(customer) => pick(recognised(who, customer))} onother={reserveForOther} />
+  {#if work.problem?.reason === 'name-differs'}<WhoIsMeant problem={work.problem} caller={who} isReserving onpick={(customer) => pick(meant(who, customer))} onother={reserveForOther} />
   {:else if work.problem}<div {@attach (box) => box.scrollIntoView({ block: 'nearest' })}><Refusal problem={work.problem} /></div>{/if}
 </Confirm>
 

@@ -13,7 +13,7 @@
     problem: Problem & { customers?: { id: string; name: string }[] };
     caller: Caller;
     isReserving?: boolean;
-    /** It must not sell, because this customer's prices may differ, nor give them a phone number that came with another name. */
+    /** It must not sell, because this customer's prices may differ, nor give their record a phone number that came with another name. */
     onpick: (customer: Customer) => void;
     onother: () => void;
   };

@@ -76,7 +76,13 @@ test('a number or a yes without a name is asked about, and goes to whoever is ch
 
   const ada = { ...record({ emails: ['ada@ex'] }), id: 'cus_1' };
   expect(meant(answered(), ada)).toMatchObject({ phone: '0123', answers: answered().answers });
-  expect(meant({ ...answered(), name: 'Bea' }, ada)).toMatchObject({ phone: '', answers: [noToTexts] });
+});
+
+test('a number that came with another name stays with the booking, and off the chosen record', () => {
+  const ada = { ...record({ emails: ['ada@ex'] }), id: 'cus_1' };
+  const caller = meant({ ...answered(), name: 'Bea' }, ada);
+  expect(caller).toMatchObject({ phone: '0123', answers: [noToTexts] });
+  expect(additionsTo(ada, caller)).toEqual({});
 });
 
 test('a yes stays while its contact detail is completed, and goes when that is replaced', () => {

@@ -99,9 +99,11 @@ export function suggested(caller: Caller, customer: Known): Caller {
   };
 }
 
-/** The clerk has answered who is meant. What was given under another name is not this customer's. */
-export const meant = (caller: Caller, customer: Known): Caller =>
-  caller.name.trim() ? recognised(caller, customer) : suggested(caller, customer);
+/** The clerk has answered who is meant. A number given under another name is for this booking, not for the record. */
+export function meant(caller: Caller, customer: Known): Caller {
+  if (!caller.name.trim()) return suggested(caller, customer);
+  return recognised(caller, { ...customer, phone: caller.phone.trim() || customer.phone });
+}
 
 function isCompleted(detail: keyof Contact, before: string, now: string): boolean {
   if (detail === 'email') return now.trim().toLowerCase().startsWith(before.trim().toLowerCase());
