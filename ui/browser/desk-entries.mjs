@@ -367,7 +367,8 @@ export const deskEntries = (demo) => ({
       const opened = await page.request.post(`${demo.url}/api/v1/tills`, { headers: { origin: demo.url }, data });
       assert.ok(opened.ok(), await opened.text());
     };
-    await openTill(await clerk(demo, '/admin/desk', house.owner), 'Foyer');
+    const owner = await clerk(demo, '/admin/desk', house.owner);
+    await openTill(owner, 'Foyer');
     const page = await clerk(demo, `/admin/desk/${house.showtime}`, await house.member('box_office'));
     const notice = page.locator('[data-till-required]');
     const { id } = await house.sell(['adult'], 'card');
@@ -394,6 +395,10 @@ export const deskEntries = (demo) => ({
     await button(page, /^Sell/).click();
     await shows(page.locator('[data-ways]'), 'Cash');
     await page.getByText('2 tickets sold').waitFor();
+
+    await owner.goto(`${demo.url}/admin/staff`);
+    await button(owner, 'Remove Robin Ash').click();
+    await shows(owner.getByRole('dialog').getByRole('link'), 'Side door');
 
     // A sale that no till has counted becomes cash the way that the refusal says.
     const dialog = page.getByRole('dialog');

@@ -13,6 +13,7 @@
   import Roles from './Roles.svelte';
   import { tell } from 'texts:admin';
   import InvitationLink from './InvitationLink.svelte';
+  import OpenTillNotice from './OpenTillNotice.svelte';
   import { word } from 'texts:admin-staff';
 
   let { id: _ }: { id: string } = $props();
@@ -125,6 +126,7 @@
 {:else if leaves}
   <Confirm title={isMe(leaves) ? word('staff.leave.title', { house }) : word('staff.remove.title', { name: leaves.name })} does={word(isMe(leaves) ? 'staff.leave' : 'staff.remove')} busy={work.busy} onyes={remove} onno={() => (leaves = undefined)}>
     <p>{isMe(leaves) ? word('staff.leave.more', { house }) : word('staff.remove.more', { name: leaves.name, house })}</p>
+    <OpenTillNotice name={leaves.name} />
   </Confirm>
 {/if}
 
