@@ -9,8 +9,8 @@
   /** This reason's first sentence is a better heading than its code's. */
   const own = $derived(problem.reason === 'gift-code-taken' ? toldInParts(problem) : []);
   const title = $derived(own[0] ?? (problem.reason === 'password-required' ? tell('refused.unchanged') : problem.status === 403 ? tell('refused.role') : (titleOf(problem) ?? tell('refused'))));
-  /** Where the title already says what is wrong, the server's sentence is only worth showing in its own language. */
-  const isTitleEnough = $derived(!problem.reason && problem.code !== 'conflict' && language() !== 'en' && (problem.status === 403 || !!titleOf(problem)));
+  /** Where the title already says what is wrong, the server's sentence is only worth showing in its own language, and not if it names a scope. */
+  const isTitleEnough = $derived(!problem.reason && problem.code !== 'conflict' && (language() !== 'en' || !!problem.scope) && (problem.status === 403 || !!titleOf(problem)));
   const detail = $derived(advice ?? own[1] ?? (isTitleEnough ? toldInParts(problem)[1] : problem.reason || problem.detail ? toldStaff(problem) : ''));
   /** The general rules name their field only by its name in the API, so their texts cannot say which one is meant. */
   const namesField = $derived(!!(problem.values?.member ?? problem.values?.of));

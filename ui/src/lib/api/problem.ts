@@ -22,6 +22,7 @@ export type Problem = {
   ticket?: number | null;
   from?: string;
   organization?: string;
+  scope?: string;
   customers?: { id: string; name: string }[];
 };
 
