@@ -135,6 +135,13 @@ export const stripeAccounts = () => ({
     await page.getByText('Stripe does not accept the secret key').waitFor();
     await save('test', KEYS.test);
     await page.getByText('acct_scenario').waitFor();
+    stripe.refusing = 'No page today';
+    await button('Make a test payment').click();
+    await page.locator('[data-trial=failed]').getByText('There was a problem with the payment provider').waitFor();
+    assert.equal(await page.getByText('No page today').isVisible(), false);
+    await page.getByText('Technical details').click();
+    await page.getByText('No page today').waitFor();
+    stripe.refusing = '';
     await button('Make a test payment').click();
     await page.locator('[data-trial=passed]').waitFor();
     await page.locator('[data-keys=test] [data-heard=true]').waitFor();

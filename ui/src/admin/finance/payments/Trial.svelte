@@ -3,6 +3,7 @@
   import { client, given, type Schemas } from '$lib/api/client';
   import { Work } from '$lib/components/work.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
+  import FailureCause from '$admin/shared/payments/PaymentFailureCause.svelte';
   import { word } from 'texts:admin-payments';
 
   let { ready }: { ready: boolean } = $props();
@@ -25,7 +26,7 @@
     {#each STEPS as name, n (name)}
       {@const step = tried.find((one) => one.step === name)}
       <li><span class="sign" class:ok={step && !step.failure} class:bad={step?.failure} aria-hidden="true">{!step ? n + 1 : step.failure ? '!' : '✓'}</span>
-        <span class="what">{word(`stripe.trial.${name}`)}{#if step?.failure}<br /><span class="bad small">{step.failure}</span>{/if}</span>
+        <div class="what">{word(`stripe.trial.${name}`)}{#if step?.failure}<FailureCause why={step.failure} />{/if}</div>
         {#if step}<span class="dim small">{word(step.failure ? 'stripe.trial.no' : 'stripe.trial.yes')}</span>{/if}</li>
     {/each}
   </ol>

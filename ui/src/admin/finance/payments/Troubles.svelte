@@ -6,7 +6,7 @@
   import Confirm from '$admin/kit/Confirm.svelte';
   import Exact from '$lib/components/Exact.svelte';
   import { houseZone } from '$admin/kit/time/days';
-  import { failureText } from '$admin/selling/orders/payment-failure-text';
+  import FailureCause from '$admin/shared/payments/PaymentFailureCause.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
   import { repeat } from '$admin/kit/repeat.svelte';
   import { tell } from 'texts:admin';
@@ -70,7 +70,8 @@
       {#each tasks as task (task.id)}
         <li data-task={task.id}>
           <p><strong>{tell(`duty.${task.duty}` as 'duty.refund')}</strong> · <a href="/admin/order/{task.order}">{tell('trouble.order')}</a><br />
-            <span class="small">{failureText(task.trouble?.why ?? '')} · {dayShort(task.since, houseZone)}, <Exact text={time(task.since, houseZone)} />{#if !task.trouble?.for_good}{' · '}{tell('trouble.goes.on')}{/if}</span></p>
+            <span class="small">{dayShort(task.since, houseZone)}, <Exact text={time(task.since, houseZone)} />{#if !task.trouble?.for_good}{' · '}{tell('trouble.goes.on')}{/if}</span></p>
+          <FailureCause why={task.trouble?.why ?? ''} />
           <p class="row"><button class="button small" type="button" disabled={busy} onclick={() => again(task)}>{tell('trouble.again')}</button>
             <button class="button small" type="button" disabled={busy} onclick={() => (asks = { task, done: true })}>{tell('trouble.done')}</button>
             {#if refunds[task.id] === 'failed'}<a class="button small" href="/admin/order/{task.order}?payout={task.refund}">{tell('trouble.payout')}</a>
@@ -91,5 +92,7 @@
 <style>
   section { margin-block: var(--s4); }
   li { padding-block: var(--s3); border-block-end: 1px solid var(--hair); }
+  li > p:first-child { margin-block-end: 0; }
+  li > .row { margin-block-start: var(--s2); }
   li:last-child { border: 0; }
 </style>

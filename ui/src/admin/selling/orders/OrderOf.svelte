@@ -35,7 +35,7 @@
   import CalledOffNote from './ShowtimeCalledOffNotice.svelte';
   import { dueAt } from './payment-due';
   import ExchangeStep from './ExchangeHistoryEntry.svelte';
-  import { failureText } from './payment-failure-text';
+  import FailureCause from '$admin/shared/payments/PaymentFailureCause.svelte';
   import { currentPerformances, isOnResale, isSelectable, isTransferable, onlyValid, singlePerformances, singleTickets, subscriptionsOf, UNGROUPED_MAX, withSeasonTypes } from '$admin/shared/orders/ticket-groups';
   import InvoiceEffect from './CancellationInvoiceNotice.svelte';
   import MissingInvoice from './MissingInvoiceNotice.svelte';
@@ -316,7 +316,7 @@
           {#if order.history.length > STEPS_SHOWN && !showsAllSteps}<button class="button quiet" type="button" onclick={() => (showsAllSteps = true)}>{word('order.history.all', { n: order.history.length })}</button>{/if}
           <ol class="plain history">
             {#each order.history.slice(showsAllSteps ? 0 : -STEPS_SHOWN) as step, n (n)}
-              <li><span class="small dim">{dateTime(step.at)} · {by(step)}</span><span><strong>{tell(`step.${stepName(order, step)}` as StaffKey)}</strong>{#if !step.from && labelOf(step.ticket)}<br /><Exact text={labelOf(step.ticket) ?? ''} />{/if}{#if step.step === 'exchanged' && step.exchange}<ExchangeStep {order} id={step.exchange} bands={withSeasonTypes(tiers, order)} />{/if}{#if step.from}<br />{step.from} → {step.to}{/if}{#if step.why}<br />{step.step === 'refund_failed' ? failureText(step.why) : step.why}{/if}</span></li>
+              <li><span class="small dim">{dateTime(step.at)} · {by(step)}</span><span><strong>{tell(`step.${stepName(order, step)}` as StaffKey)}</strong>{#if !step.from && labelOf(step.ticket)}<br /><Exact text={labelOf(step.ticket) ?? ''} />{/if}{#if step.step === 'exchanged' && step.exchange}<ExchangeStep {order} id={step.exchange} bands={withSeasonTypes(tiers, order)} />{/if}{#if step.from}<br />{step.from} → {step.to}{/if}{#if step.why && step.step !== 'refund_failed'}<br />{step.why}{/if}</span>{#if step.why && step.step === 'refund_failed'}<FailureCause why={step.why} />{/if}</li>
             {/each}
           </ol>
         </section>
