@@ -7,6 +7,7 @@ test.each([
   'utm_source=newsletter&dm_i=4AB1,9XYZ,2QRS,1',
   'limit=1&cursor=x&consistency=linearizable',
   'from=newsletter',
+  'sort=x',
   'constructor=x&=y',
 ])('%s does not reach the search', (query) => {
   expect(String(searchIn(`?${query}`))).toBe('');

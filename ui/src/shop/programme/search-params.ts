@@ -23,9 +23,11 @@ const KNOWN: Record<Exclude<keyof Query, 'limit' | 'cursor' | 'consistency'>, 1>
   sort: 1,
 };
 
-/** Newsletters also use `from` to name themselves. */
+/** Others use these names too: newsletters, for example, put their own name in `from`. */
+const VALUES: Record<string, RegExp> = { from: /^\d{4}-/, sort: /^(relevance|date|distance|price)$/ };
+
 const isOurs = ([name, value]: [string, string]) =>
-  Object.keys(KNOWN).includes(name) && (name !== 'from' || /^\d{4}-/.test(value));
+  Object.keys(KNOWN).includes(name) && (VALUES[name]?.test(value) ?? true);
 
 /** The filters and the sort order in an address's query, in the order that they have there. */
 export const searchIn = (query: string): URLSearchParams =>
