@@ -81,6 +81,8 @@ export const basket = (demo) => ({
     const questions = [{ id: 'age', text: 'Age', per: 'ticket' }];
     const boat = await performance(house, 'Paper Boat', { fees, seats: 3, orphan_rule: 'off' });
     const moon = await performance(house, 'Tin Moon', { fees, questions, starts_at: '2099-01-08T15:00:00Z' });
+    const { event } = await api(house, 'GET', `/api/v1/showtimes/${boat}`);
+    await api(house, 'PATCH', `/api/v1/events/${event}`, { age_limit: 6 });
     await api(house, 'POST', '/api/v1/vouchers', { code: 'HALF', discount: { basis_points: 5000 }, max_uses: 5 });
     const orders = async () => (await api(house, 'GET', '/api/v1/orders')).items;
     const page = await visitor(SMALL_PHONE);
@@ -99,6 +101,7 @@ export const basket = (demo) => ({
     await page.reload();
     await addToBasket(page);
     await payButton(page, '€24.00').waitFor();
+    await page.getByRole('article', { name: 'Paper Boat' }).getByText('Ages 6+').waitFor();
 
     // Nora wants two of the three seats, and would get them if the family's were free for a moment.
     const before = await api(house, 'GET', `/api/v1/holds/${await holdInBasket(page)}`);

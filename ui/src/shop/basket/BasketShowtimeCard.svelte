@@ -143,6 +143,7 @@
                 })}, <Exact text={time(showtime.starts_at, zone)} />{lastDay(showtime)}{/if}
             </strong>
             {#if season}<br />{season.venues}{:else if venue}<br />{venue.name}{/if}
+            {#if event.age_limit && !season}<br />{t('age', { n: event.age_limit })}{/if}
             {#each inWords((season?.seats ?? hold.places).map((place) => place.label)) as text (text)}<br /><Exact
                 {text}
               />{/each}
