@@ -326,6 +326,7 @@ export const desk = (demo) => ({
     await page.locator('[data-cell]').fill('3');
     await page.keyboard.press('Enter');
     await page.locator('[data-refused]').waitFor();
+    assert.doesNotMatch(await page.locator('[data-override=after_sale]').innerText(), /Exceptions/);
     await page.getByLabel('Sell to latecomers').check();
     await page.getByLabel('Sell as a group booking').check();
     await button(page, 'Continue').click();

@@ -192,7 +192,7 @@
     {#each sale.overrides as override (override)}
       {@const opens = showtime.on_sale_from ?? ''}
       <label class="note warn check override" data-override={override}><input type="checkbox" value={override} bind:group={sale.allowed} onchange={() => { if (sale.refused?.code === 'not-on-sale') sale.refused = undefined; }} /><span><strong>{word(`desk.override.${override}`)}</strong><br />
-        {word(`desk.override.${override}.more`, { when: `${dayShort(opens, zone)}, ${time(opens, zone)}`, limit: showtime.max_places_per_order ?? GROUP_PLACES_MAX, most: GROUP_PLACES_MAX })} {word('desk.override.log')}</span></label>
+        {word(`desk.override.${override}.more`, { when: `${dayShort(opens, zone)}, ${time(opens, zone)}`, limit: showtime.max_places_per_order ?? GROUP_PLACES_MAX, most: GROUP_PLACES_MAX })} {override === 'after_sale' ? '' : word('desk.override.log')}</span></label>
       {#if override === 'before_sale' && showtime.presales?.length}{#await import('$admin/catalogue/presales/PresaleSummary.svelte') then { default: Presales }}<div><Presales of={showtime} {zone} /><div class="small dim">{word('desk.presales')}</div></div>{/await}{/if}
     {/each}
     <p class="keys"><span><kbd>←</kbd><kbd>→</kbd><kbd>↑</kbd><kbd>↓</kbd>{word('desk.key.move')}</span><span><kbd>0</kbd>–<kbd>9</kbd>{word('desk.key.count')}</span><span><kbd>↵</kbd>{word('desk.key.enter')}</span></p>
