@@ -59,3 +59,11 @@ test('English fills the gaps, with a singular that only 1 has', () => {
     ...{ d: 'Ds', 'd#1': 'one D' },
   });
 });
+
+test.each([
+  ['admin', 'calledoff.running', /^\{n\} order /],
+  ['admin-audit', 'did.hold_changed', /\{n\} seat /],
+  ['admin-services', 'services.backup.shorter', /\{n\} day /],
+])('in %s, %s has a singular', (name, key, singular) => {
+  expect(formsOf(read('en', name)).get(key).one).toMatch(singular);
+});
