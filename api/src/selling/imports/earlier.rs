@@ -188,7 +188,7 @@ enum Verdict {
     /// Its code belongs to a ticket of another event.
     Elsewhere,
     Same(usize),
-    /// Staff have said that it is an earlier ticket, and this is the most likely.
+    /// Staff have said that it is an earlier ticket: the one that they named, or else the most likely.
     Answered(usize),
     Maybe(usize),
 }
@@ -226,6 +226,19 @@ impl<'a> Matching<'a> {
                 let (at, _) = all.remove(all.len() - 1 - from_end);
                 self.found.insert(at);
                 *verdict = Verdict::Same(at);
+            }
+        }
+    }
+
+    /// Tickets with one description differ in nothing that staff could see, so any of them will do.
+    fn by_answer(&mut self, state: &State, lines: &[LineBody], listed: &mut [Listed]) {
+        let described = self.unlisted().rev().filter_map(|(at, one)| Some((one.description(state)?, at)));
+        let mut described = described.into_group_map();
+        for one in listed.iter_mut().filter(|one| one.verdict == Verdict::New && one.is_new == Some(false)) {
+            let mut named = lines.get(one.line).into_iter().flat_map(|line| &line.same_as);
+            if let Some(at) = named.find_map(|text| described.get_mut(text)?.pop()) {
+                self.found.insert(at);
+                one.verdict = Verdict::Answered(at);
             }
         }
     }
@@ -281,7 +294,7 @@ fn completions(
         let codes: Vec<_> = with_new_code.map(|(one, old)| (old.nth, one.identity.hash)).collect();
         // A buyer who is named on only some of an order's lines must not get the tickets of the others.
         let whole = pairs.iter().map(|(one, _)| one.order).all_equal_value().ok();
-        // An answer of staff only finds the most likely ticket, which may be somebody else's.
+        // An answer of staff may only find the most likely ticket, which can be somebody else's.
         let certain = pairs.iter().filter(|(one, _)| matches!(one.verdict, Verdict::Same(_))).count();
         let buyer = whole.filter(|_| certain == state.old_codes(order).len()).and_then(|at| orders.get(at));
         let lacks = |buyer: &&Buyer| state.order(order).is_some_and(|order| order.completion_by(buyer).is_some());
@@ -315,6 +328,9 @@ pub(super) fn recognise(state: &State, import: &mut Import, lines: &[LineBody]) 
     for likeness in Likeness::ALL {
         matching.by_likeness(likeness, &mut listed);
     }
+    if lines.iter().any(|line| !line.same_as.is_empty()) {
+        matching.by_answer(state, lines, &mut listed);
+    }
     matching.by_clues(&mut listed);
     let completions = completions(state, &import.command.orders, &listed, &earlier);
     *import.command.completions = (!completions.is_empty()).then_some(completions);
@@ -336,7 +352,11 @@ pub(super) fn recognise(state: &State, import: &mut Import, lines: &[LineBody]) 
         };
         if let Some(issue) = issue {
             import.findings.push((one.line, issue));
-            import.earlier_tickets.extend(old.description(state).map(|text| ((one.line, issue), text)));
+            // A line's code belongs to its first ticket, so that is the one to ask about.
+            import
+                .earlier_tickets
+                .entry((one.line, issue))
+                .or_insert_with(|| old.description(state).unwrap_or_default());
         }
     }
 }

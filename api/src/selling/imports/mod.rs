@@ -90,6 +90,8 @@ pub(crate) struct LineBody {
     owes_is_for_order: bool,
     /// The answer to the finding `maybe_known`. It is ignored on other lines.
     is_new: Option<bool>,
+    /// If `is_new` is false, the `says` of the findings that it answers. Without it, the most likely ticket is taken.
+    same_as: Vec<String>,
 }
 
 impl LineBody {
@@ -132,7 +134,7 @@ pub(crate) struct ImportBody {
 struct ImportsJson {
     /// The number of buyers who have not been sent their new tickets yet.
     untold: usize,
-    /// The number of tickets that have been imported as sold.
+    /// The number of tickets that have been imported as sold, without archived ones and those of subscribers.
     tickets: usize,
 }
 

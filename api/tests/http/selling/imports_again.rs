@@ -83,6 +83,26 @@ async fn an_answer_about_a_doubtful_line_gives_its_address_to_no_earlier_order()
 }
 
 #[tokio::test]
+async fn a_code_goes_to_the_earlier_ticket_that_the_answer_names() {
+    let house = ImportFixture::start().await;
+    house.counts(&[house.line(2, "Ga Two", "Floor"), house.line(3, "Hal Three", "Floor")]).await;
+    let coded = |line, name, code| with(house.line(line, name, "Floor"), &json!({"code": code}));
+    let mut lines = [coded(2, "Harold Three", "HAL"), coded(3, "Gary Two", "GA")];
+    // The later line is answered first, which changes the question about the other.
+    for (at, name) in [(1, "Ga Two"), (0, "Hal Three")] {
+        let preview = house.import(&json!({"preview": true}), &lines).await.expect(200);
+        let says = &preview["findings"][at]["says"];
+        assert!(says.as_str().unwrap().starts_with(name), "{says}");
+        lines[at] = with(lines[at].clone(), &json!({"is_new": false, "same_as": [says]}));
+    }
+    assert_eq!(house.counts(&lines).await, [0, 2, 2]);
+    for (code, name) in [("HAL", "Hal Three"), ("GA", "Ga Two")] {
+        let scanned = house.scan(code).await;
+        assert!(scanned.to_string().contains(name), "{scanned}");
+    }
+}
+
+#[tokio::test]
 async fn a_corrected_name_seat_or_date_is_asked_about_and_never_left_out() {
     let house = ImportFixture::start().await;
     let (standing, seated) = (house.line(2, "Ga Two", "Floor"), house.line(3, "Be Two", "1-1"));

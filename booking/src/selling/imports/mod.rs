@@ -316,9 +316,9 @@ impl State {
         self.imports.all.index().unnotified.contains(&(order.organization, order.id))
     }
 
-    /// The number of tickets that were imported as sold, without those of subscribers.
+    /// The number of tickets that were imported as sold, without those of subscribers and those in the archive.
     pub fn imported_tickets(&self, organization: OrganizationId) -> usize {
-        let is_single = |id| self.order_in_memory(id).is_none_or(|order| order.season_seats().is_empty());
+        let is_single = |id| self.order_in_memory(id).is_some_and(|order| order.season_seats().is_empty());
         let codes = self.imports.all.index().by_code.range((organization, 0)..=(organization, u128::MAX));
         codes.filter(|(_, (order, _))| is_single(*order)).count()
     }

@@ -30,9 +30,10 @@ export const answerForAll = (doubts: Doubt[], isNew: boolean): DoubtAnswers => (
 
 /** Gives each ticket the answer for its line. */
 export function answered(tickets: Schemas['OldTicket'][], { lines, rest }: DoubtAnswers): Schemas['OldTicket'][] {
-  const own = new Map(lines.map(({ line, isNew }) => [line, isNew]));
+  const own = new Map(lines.map((doubt) => [doubt.line, doubt]));
   return tickets.map((ticket) => {
-    const is_new = own.get(ticket.line) ?? rest;
-    return is_new === undefined ? ticket : { ...ticket, is_new };
+    const doubt = own.get(ticket.line);
+    const is_new = doubt?.isNew ?? rest;
+    return is_new === undefined ? ticket : { ...ticket, is_new, same_as: is_new ? undefined : doubt?.earlier };
   });
 }
