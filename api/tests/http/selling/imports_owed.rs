@@ -175,7 +175,8 @@ async fn credit_without_a_code_is_not_given_again_after_a_corrected_address_or_a
     assert_eq!(outcomes(&corrected), ["gift-maybe-imported", "created"]);
     let erasures = format!("organizations/{}/erasures", node.cluster.state().organizations().next().unwrap().id);
     call(node, "POST", &erasures, &json!({"customer": customer["id"]})).await.expect(200);
-    assert_eq!(outcomes(&import(&[ada]).await), ["gift-maybe-imported"]);
+    let after_a_stranger = import(&[credit("Cy Ash", "cy@example.org"), ada]).await;
+    assert_eq!(outcomes(&after_a_stranger), ["gift-maybe-imported"; 2]);
     assert_eq!(get(node, "gift-vouchers").await["items"].as_array().unwrap().len(), 2);
 }
 

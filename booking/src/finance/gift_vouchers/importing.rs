@@ -71,11 +71,13 @@ impl Import {
     }
 
     /// Whether an earlier import may have made credit of a row whose customer has been erased, or had another address.
+    /// Nothing tells which of several such rows it was, so all of them are doubtful.
     fn is_doubtful(&mut self, row: &ImportGift) -> bool {
         let Some(customer) = row.customer.as_ref().filter(|_| !row.had_code) else { return false };
         [name_words(&customer.details.name), Vec::new()].into_iter().any(|name| {
             let Some(suspects) = self.by_name.get_mut(&(row.balance.amount, name)) else { return false };
-            std::iter::from_fn(|| suspects.pop()).any(|gift| !self.listed.contains(&gift))
+            while suspects.pop_if(|gift| self.listed.contains(gift)).is_some() {}
+            !suspects.is_empty()
         })
     }
 
