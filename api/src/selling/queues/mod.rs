@@ -216,6 +216,7 @@ struct QueueSnapshot {
     members_phase: Phase,
     /// How many more people are likely to get seats.
     enough_for: u32,
+    provider: Option<rates::ProviderLimit>,
     highest_rate: u32,
 }
 
@@ -225,7 +226,7 @@ impl QueueSnapshot {
         let [phase, members_phase] = Line::ALL.map(|line| state.line_phase(id, line, now_ms));
         let provider = pacing::provider_limit(app, state, id);
         let highest_rate = pacing::highest_rate(&queue.settings, queue.admission_rate(), provider);
-        Self { now_ms, phase, members_phase, enough_for: state.people_servable(id, queue), highest_rate }
+        Self { now_ms, phase, members_phase, enough_for: state.people_servable(id, queue), provider, highest_rate }
     }
 }
 

@@ -8,7 +8,6 @@ use booking::selling::queues::{Line, Proof, Settings};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::pacing::provider_limit;
 use super::rates::ProviderLimit;
 use super::{QueueJson, QueueSnapshot, queue_view};
 use crate::app::App;
@@ -125,9 +124,9 @@ fn control_view(app: &App, state: &State, id: ShowtimeId) -> ControlJson {
         return ControlJson { health: 100, ..ControlJson::default() };
     };
     let snapshot = QueueSnapshot::new(app, state, id, queue);
-    let QueueSnapshot { now_ms, enough_for, .. } = snapshot;
+    let QueueSnapshot { now_ms, enough_for, provider, .. } = snapshot;
     let pace = queue.settings.rate_per_minute;
-    let provider_pace = provider_limit(app, state, id).map(ProviderLimit::usable_per_minute).filter(|max| *max < pace);
+    let provider_pace = provider.map(ProviderLimit::usable_per_minute).filter(|max| *max < pace);
     ControlJson {
         settings: SettingsJson::from_settings(&queue.settings),
         queue: Some(queue_view(state, showtime, queue, snapshot, None)),
