@@ -101,9 +101,14 @@ pub(super) fn choose<'s>(
 impl CustomerDetails {
     /// With or without the title and the salutation.
     pub fn has_name(&self, name: &str) -> bool {
+        is_same_name(&self.name, name) || self.longer_names().any(|own| is_same_name(&own, name))
+    }
+
+    /// The name with its title, and with its salutation too.
+    pub(crate) fn longer_names(&self) -> impl Iterator<Item = String> {
         let titled = self.titled_name();
-        let greeted = self.profile.salutation.iter().map(|salutation| format!("{salutation} {titled}"));
-        is_same_name(&self.name, name) || greeted.chain([titled.clone()]).any(|own| is_same_name(&own, name))
+        let greeted = self.profile.salutation.as_ref().map(|salutation| format!("{salutation} {titled}"));
+        greeted.into_iter().chain([titled])
     }
 
     /// Whether what a buyer of this name gives belongs on the record. Without a name, it may be a housemate's.

@@ -1,8 +1,10 @@
 //! Imports subscribers from another system as rights in a package. Those who have paid for it there keep their seats at
 //! once. Each row is one seat, and the rows of one customer make a party. A file can be imported twice.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use itertools::Itertools as _;
 use serde::{Deserialize, Serialize};
 
 use super::rights::Origin;
@@ -12,8 +14,9 @@ use crate::command::rejection::{Rejection, Resource, Violation};
 use crate::command::{ImportSubscribers, text};
 use crate::customers::CustomerDetails;
 use crate::customers::importing::{self, ImportedCustomer, Recognised, RowOutcome};
+use crate::customers::matching::name_words;
 use crate::finance::refunds::replacing;
-use crate::ids::{RightId, TicketId};
+use crate::ids::{CustomerId, PackageId, RightId, TicketId};
 use crate::operations::archive::ArchiveKey;
 use crate::selling::orders::TicketPlace;
 use crate::selling::packages::{self, Package, PackageDates, SeasonSeat};
@@ -55,25 +58,55 @@ fn type_id(seating: &Seating<'_>, row: &ImportedSubscriber) -> Result<Box<str>, 
     Ok(found.ok_or_else(|| Violation::RightTypeUnknown { name: row.ticket_type.clone() })?.id.clone())
 }
 
+/// A package's subscribers by the words of their names. They are read once, when a row first needs them, because
+/// comparing every row with every subscriber would stop all sales meanwhile.
+#[derive(Default)]
+struct SubscribersByName(Option<BTreeMap<Vec<String>, BTreeSet<CustomerId>>>);
+
+impl SubscribersByName {
+    fn add(&mut self, state: &State, id: CustomerId) {
+        let Some((all, customer)) = self.0.as_mut().zip(state.customer(id)) else { return };
+        for name in customer.details.longer_names().chain([customer.details.name.to_string()]).dedup() {
+            all.entry(name_words(&name)).or_default().insert(id);
+        }
+    }
+
+    fn get(&mut self, state: &State, package: PackageId, name: &str) -> BTreeSet<CustomerId> {
+        if self.0.is_none() {
+            self.0 = Some(BTreeMap::new());
+            state.rights_in(package).filter_map(|right| right.customer).for_each(|id| self.add(state, id));
+        }
+        self.0.as_ref().and_then(|all| all.get(&name_words(name))).cloned().unwrap_or_default()
+    }
+}
+
 /// Somebody with only a name is the subscriber of that name, and is later known by their seat.
-fn recognise(state: &State, seating: &Seating<'_>, row: &ImportedSubscriber, person: &ImportedCustomer) -> Recognised {
+fn recognise(
+    state: &State,
+    by_name: &mut SubscribersByName,
+    seating: &Seating<'_>,
+    row: &ImportedSubscriber,
+    person: &ImportedCustomer,
+) -> Recognised {
     let package = seating.dates.package;
     let is_claimed = matches!(row.place, TicketPlace::Seat(seat) if seating.seats.claim_to(seat).is_some());
-    let is_candidate = |right: &&Arc<SeatRight>| {
-        let has_seat = || right.seats.iter().any(|seat| seat.is_at(seating.seats.plan(), row.place));
-        let is_only_name = |id| state.customer(id).is_some_and(|customer| customer.details.has_only_name());
-        has_seat() || (row.details.has_only_name() && right.customer.is_some_and(is_only_name))
+    let is_holder = |id: &CustomerId| {
+        let has_only_name = state.customer(*id).is_some_and(|customer| customer.details.has_only_name());
+        let has_seat =
+            |right: &Arc<SeatRight>| right.seats.iter().any(|seat| seat.is_at(seating.seats.plan(), row.place));
+        let mut rights = state.rights_of_customer(*id).filter(|right| right.package == package.id);
+        rights.any(|right| has_seat(right) || (has_only_name && row.details.has_only_name()))
     };
-    // A first import has no need to go through all the rights for each row.
-    let rights = state.rights_in(package.id).take_while(|_| is_claimed || row.details.has_only_name());
-    let holders = rights.filter(is_candidate).filter_map(|right| right.customer);
-    importing::recognise_holder(state, package.organization, person, holders)
+    let may_be_listed = is_claimed || row.details.has_only_name();
+    let namesakes = if may_be_listed { by_name.get(state, package.id, &row.details.name) } else { BTreeSet::new() };
+    importing::recognise_holder(state, package.organization, person, namesakes.into_iter().filter(is_holder))
 }
 
 fn import_row(
     state: &mut State,
     cx: &mut Context,
     package: &Package,
+    by_name: &mut SubscribersByName,
     row: &ImportedSubscriber,
 ) -> Result<RowOutcome, Rejection> {
     text::at_most("ticket_type", &row.ticket_type, limits::NAME_CHARS_MAX)?;
@@ -81,7 +114,7 @@ fn import_row(
     let mut seating = Seating::new(state, package, cx.now_ms)?;
     seating.seats.plan().category_of(row.place).ok_or(Rejection::NotFound(Resource::Place))?;
     let person = ImportedCustomer::of_row(&row.details, row.is_by_name);
-    let recognised = recognise(state, &seating, row, &person);
+    let recognised = recognise(state, by_name, &seating, row, &person);
     let known = recognised.known;
     let theirs =
         || known.into_iter().flat_map(|id| state.rights_of_customer(id)).filter(|one| one.package == package.id);
@@ -133,6 +166,7 @@ fn import_row(
     // The file names other seats than those that they have here already.
     super::following::mark_additions(state, cx, &right);
     rollover::secure(state, cx, right, Some(seated));
+    by_name.add(state, customer);
     Ok(outcome.created(customer))
 }
 
@@ -141,13 +175,14 @@ fn import_replacing(
     state: &mut State,
     cx: &mut Context,
     package: &Package,
+    by_name: &mut SubscribersByName,
     row: &ImportedSubscriber,
 ) -> Result<RowOutcome, Rejection> {
-    let Some(tickets) = row.replaces.as_deref() else { return import_row(state, cx, package, row) };
+    let Some(tickets) = row.replaces.as_deref() else { return import_row(state, cx, package, by_name, row) };
     text::count("replaces", tickets.len(), 0, package.details.showtimes.len())?;
     let before = (state.clone(), cx.clone());
-    let outcome =
-        replacing::replace(state, cx, package.organization, tickets).and_then(|()| import_row(state, cx, package, row));
+    let outcome = replacing::replace(state, cx, package.organization, tickets)
+        .and_then(|()| import_row(state, cx, package, by_name, row));
     if matches!(outcome, Err(_) | Ok(RowOutcome::Unchanged(_))) {
         (*state, *cx) = before;
     }
@@ -174,7 +209,8 @@ pub(crate) fn import(
     let replaced = c.rows.iter().flat_map(|row| row.replaces.as_deref().unwrap_or_default());
     let archived = replaced.filter(|id| state.order_of_ticket(**id).is_none());
     state.require_in_memory(archived.map(|id| ArchiveKey::Ticket(*id)).collect::<Vec<_>>())?;
-    let import = |row| import_replacing(state, cx, &package, row).unwrap_or_else(RowOutcome::Refused);
+    let mut by_name = SubscribersByName::default();
+    let import = |row| import_replacing(state, cx, &package, &mut by_name, row).unwrap_or_else(RowOutcome::Refused);
     let outcomes = c.rows.iter().map(import).collect();
     if c.is_last {
         renewal.work = Some(Work::Review(FIRST));
