@@ -30,13 +30,6 @@ pub struct IndexedShowtime {
 }
 
 impl IndexedShowtime {
-    /// The lowest and highest public ticket price at `now_ms`, in minor units, including all fees and taxes. `None` if
-    /// nothing has a price.
-    pub fn price(&self, now_ms: u64) -> Option<(i64, i64)> {
-        price_ranges(&self.showtime, now_ms)
-            .reduce(|(low, high), (tier_low, tier_high)| (low.min(tier_low), high.max(tier_high)))
-    }
-
     /// Whether the showtime is publicly visible, provided that its event is.
     pub(crate) fn is_public(&self) -> bool {
         matches!(self.showtime.details.state, ShowtimeState::OnSale | ShowtimeState::Closed)
@@ -253,14 +246,6 @@ impl EventTable {
         let hash = text_hash(&event, &indexed_showtimes);
         IndexedEvent { event, showtimes: indexed_showtimes, number, category, tags, languages, stamp: hash, public }
     }
-}
-
-/// The lowest and highest price of each tier that is assigned to a category, if everybody can book.
-pub(crate) fn price_ranges(showtime: &Showtime, now_ms: u64) -> impl Iterator<Item = (i64, i64)> {
-    let prices = &showtime.details.prices;
-    let sold = |index: u16| showtime.tier_of_category.iter().flatten().any(|tier| *tier == index);
-    let tiers = (0_u16..).zip(&prices.tiers).map(|(index, _)| index).filter(move |index| sold(*index));
-    tiers.filter(|_| showtime.details.only_for.is_none()).filter_map(move |index| prices.cost_range(index, now_ms))
 }
 
 fn month(showtime: &Showtime) -> u32 {

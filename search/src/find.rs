@@ -4,7 +4,7 @@
 //! three different ones. Facets count the events that pass all filters. Showtimes that have started are excluded unless
 //! `from` includes them, with the current time rounded down to the minute.
 
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 use std::sync::Arc;
 
 use booking::catalogue::Showtime;
@@ -55,8 +55,6 @@ pub struct Hit {
     pub entry: Arc<IndexedEvent>,
     /// Indexes of the event's matching showtimes, earliest first.
     pub showtime_indexes: Vec<usize>,
-    /// The lowest price of the matching showtimes, in minor units, in the currency of the first that has a price.
-    pub price: Option<(i64, booking::finance::money::Currency)>,
     /// The distance from the query's point to the nearest matching showtime.
     pub distance_m: Option<u32>,
     /// The title, with matches highlighted.
@@ -166,20 +164,9 @@ fn distance_m(a: Point, b: Point) -> u32 {
     metres
 }
 
-/// Whether a public ticket type has a price in this range, including all fees and taxes.
-fn has_price_within(showtime: &Showtime, price_min: i64, price_max: i64, now_ms: u64) -> bool {
-    let prices = &showtime.details.prices;
-    let tiers = showtime.tier_of_category.iter().flatten().filter_map(|tier| Some((*tier, prices.tier(*tier)?)));
-    let seen = tiers.flat_map(|(tier, item)| (0_u16..).zip(&item.types).map(move |(nth, item)| (tier, nth, item)));
-    let mut open = seen
-        .filter(|(_, _, item)| !item.hidden)
-        .filter_map(|(tier, nth, _)| prices.single_ticket_cost(tier, nth, now_ms));
-    showtime.details.only_for.is_none() && open.any(|price| (price_min..=price_max).contains(&price))
-}
-
 impl<'a> SearchContext<'a> {
     /// Builds the results from pairs of event and score. Also returns the inventory versions that they depend on, or
-    /// `None` if there are more than `dependencies_max`.
+    /// `None` if they must not be cached.
     pub(crate) fn build_results(
         &self,
         matches: impl Iterator<Item = (&'a EventRow, f32)>,
@@ -200,6 +187,9 @@ impl<'a> SearchContext<'a> {
             }
         }
         let dependencies = self.filter_by_availability(&mut candidates, &mut matching, dependencies_max);
+        // Any sale can end a step, and so change a price.
+        let reads_prices = self.query.sort == Sort::Price || self.query.price_min.or(self.query.price_max).is_some();
+        let dependencies = dependencies.filter(|_| !reads_prices);
         let (facets, months) = self.facets(&candidates, &matching);
         for candidate in &mut candidates {
             candidate.rank = self.rank(candidate, &matching, !terms.is_empty());
@@ -242,8 +232,25 @@ impl<'a> SearchContext<'a> {
             && (!q.accessible || row.layout.has_wheelchair_places())
             && (q.places.is_none() || row.on_sale_ms.contains(&now_ms))
             && q.currency.is_none_or(|currency| record().is_some_and(|one| currency == one.showtime.details.currency))
-            && (!priced || record().is_some_and(|one| has_price_within(&one.showtime, price_min, price_max, now_ms)))
+            && (!priced || record().is_some_and(|one| self.has_price_within(&one.showtime, price_min..=price_max)))
             && q.within_km.is_none_or(|km| record().and_then(|one| self.distance(one)).is_some_and(|m| m <= km * 1_000))
+    }
+
+    /// Whether a public ticket type has a price in this range, including all fees and taxes.
+    fn has_price_within(&self, showtime: &Showtime, range: RangeInclusive<i64>) -> bool {
+        let mut has_one = false;
+        (self.read_state)(&mut |_, state| {
+            let mut costs =
+                showtime.public_tiers().flat_map(|tier| state.costs_now(showtime, tier, self.viewer.now_ms));
+            has_one = costs.any(|(of, cost)| !of.hidden && range.contains(&cost));
+        });
+        has_one
+    }
+
+    fn lowest_price(&self, showtime: &Showtime) -> Option<u64> {
+        let mut lowest = None;
+        (self.read_state)(&mut |_, state| lowest = state.lowest_cost(showtime, self.viewer.now_ms));
+        lowest.map(i64::unsigned_abs)
     }
 
     fn distance(&self, indexed: &IndexedShowtime) -> Option<u32> {
@@ -335,9 +342,7 @@ impl<'a> SearchContext<'a> {
             Sort::Relevance if by_words => Some(u64::from(u32::MAX) - (candidate.rank >> SCORE_BITS_DROPPED)),
             Sort::Relevance | Sort::Date => earliest(),
             Sort::Distance => showtimes().filter_map(|s| self.distance(s)).min().map(u64::from),
-            Sort::Price => {
-                showtimes().filter_map(|s| s.price(self.viewer.now_ms)).map(|(low, _)| low.unsigned_abs()).min()
-            }
+            Sort::Price => showtimes().filter_map(|s| self.lowest_price(&s.showtime)).min(),
         };
         rank.unwrap_or(u64::MAX)
     }
@@ -368,11 +373,6 @@ impl<'a> SearchContext<'a> {
     ) -> Hit {
         let d = &candidate.row.entry.event.details;
         let showtimes = || candidate.records(matching);
-        let currency = showtimes().find(|s| s.price(self.viewer.now_ms).is_some()).map(|s| s.showtime.details.currency);
-        let price = currency.and_then(|currency| {
-            let in_currency = showtimes().filter(|s| s.showtime.details.currency == currency);
-            Some((in_currency.filter_map(|s| s.price(self.viewer.now_ms)).map(|(low, _)| low).min()?, currency))
-        });
         let snippet = (d.all_summaries().chain(d.all_descriptions()))
             .find_map(|text| highlight::snippet(analyzer, text, terms))
             .unwrap_or_else(|| {
@@ -381,7 +381,6 @@ impl<'a> SearchContext<'a> {
         Hit {
             entry: candidate.row.entry.clone(),
             showtime_indexes: slice(matching, &candidate.showtimes).iter().map(|row| row.index as usize).collect(),
-            price,
             distance_m: showtimes().filter_map(|s| self.distance(s)).min(),
             title: highlight::full_text(analyzer, &d.title, terms),
             snippet,

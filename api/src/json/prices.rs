@@ -489,7 +489,7 @@ pub(crate) fn range(
     tier: u16,
     now_ms: u64,
 ) -> (Option<MoneyJson>, Option<MoneyJson>) {
-    let range = public_price::range(state, showtime, tier, now_ms);
+    let range = state.cost_range(showtime, tier, now_ms);
     let money = |amount| MoneyJson::new(amount, showtime.details.currency);
     (range.map(|(from, _)| money(from)), range.map(|(_, to)| money(to)))
 }

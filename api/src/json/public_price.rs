@@ -4,7 +4,6 @@
 use booking::State;
 use booking::catalogue::Showtime;
 use booking::catalogue::prices::TicketType;
-use itertools::Itertools as _;
 
 /// The words for a price that only needs buying early, in the languages of the shop.
 const EARLY_WORDS: &str = "early bird earlybird blind super saver advance presale first second third final release tier \
@@ -29,20 +28,8 @@ pub(crate) fn cheapest<'a>(
     tier: u16,
     now_ms: u64,
 ) -> Option<(&'a TicketType, i64)> {
-    let prices = &showtime.details.prices;
-    let types = (0_u16..).zip(&prices.tier(tier)?.types);
-    let default = prices.tier(tier)?.default_type()?;
-    let limited = types.filter(|(_, found)| is_early_bird(found) && state.quota_left(showtime, &found.id) != Some(0));
-    let with_cost = |(nth, found)| (found, cost_now(state, showtime, tier, (nth, found), now_ms));
-    [default].into_iter().chain(limited).map(with_cost).min_by_key(|(_, price)| *price)
-}
-
-fn cost_now(state: &State, showtime: &Showtime, tier: u16, (nth, of): (u16, &TicketType), now_ms: u64) -> i64 {
-    showtime.details.prices.ticket_cost(tier, nth, state.price_now(showtime, tier, of, now_ms), false)
-}
-
-/// The lowest and highest cost of a single ticket among a tier's types for everybody, if it has any.
-pub(crate) fn range(state: &State, showtime: &Showtime, tier: u16, now_ms: u64) -> Option<(i64, i64)> {
-    let types = (0_u16..).zip(&showtime.details.prices.tier(tier)?.types).filter(|(_, one)| one.is_for_everybody());
-    types.map(|one| cost_now(state, showtime, tier, one, now_ms)).minmax().into_option()
+    let (_, default) = showtime.details.prices.tier(tier)?.default_type()?;
+    let is_open = |of: &TicketType| is_early_bird(of) && state.quota_left(showtime, &of.id) != Some(0);
+    let costs = state.costs_now(showtime, tier, now_ms).filter(|(of, _)| of.id == default.id || is_open(of));
+    costs.min_by_key(|(of, cost)| (*cost, of.id != default.id))
 }

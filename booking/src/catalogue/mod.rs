@@ -314,6 +314,11 @@ impl Showtime {
         Some((index, self.details.prices.tier(index)?))
     }
 
+    /// The index of each category's price tier, unless the showtime is only for some people.
+    pub fn public_tiers(&self) -> impl Iterator<Item = u16> {
+        self.tier_of_category.iter().flatten().copied().filter(|_| self.details.only_for.is_none())
+    }
+
     /// When sales end: `on_sale_until_ms`, or else the start of the showtime.
     pub fn sales_end_ms(&self) -> u64 {
         self.details.on_sale_until_ms.unwrap_or(self.details.starts_at_ms)

@@ -20,7 +20,6 @@ use booking::ids::{EventId, OrganizationId, ShowtimeId};
 use crate::app::App;
 use crate::catalogue::{images, visibility};
 use crate::http::problem::{Kind, Problem};
-use crate::json::public_price;
 use sale::Sale;
 use tickets::TicketsLeft;
 
@@ -67,11 +66,8 @@ impl PublicEvent {
 
 fn prices(state: &State, showtime: &Showtime, now_ms: u64) -> Option<(i64, i64, Currency)> {
     let details = &showtime.details;
-    let ranges = showtime
-        .tier_of_category
-        .iter()
-        .flatten()
-        .filter_map(|tier| public_price::range(state, showtime, *tier, now_ms));
+    let ranges =
+        showtime.tier_of_category.iter().flatten().filter_map(|tier| state.cost_range(showtime, *tier, now_ms));
     let high = ranges.map(|(_, high)| high).max()?;
     Some((tickets::lowest_price(state, showtime, now_ms)?, high, details.currency))
 }

@@ -43,8 +43,7 @@ pub(crate) struct TicketsLeft {
 
 /// The lowest price that is open to everybody, whether or not such places are left.
 pub(crate) fn lowest_price(state: &State, showtime: &Showtime, now_ms: u64) -> Option<i64> {
-    let tiers = showtime.tier_of_category.iter().flatten().filter(|_| showtime.details.only_for.is_none());
-    tiers.filter_map(|tier| Some(public_price::cheapest(state, showtime, *tier, now_ms)?.1)).min()
+    showtime.public_tiers().filter_map(|tier| Some(public_price::cheapest(state, showtime, tier, now_ms)?.1)).min()
 }
 
 impl TicketsLeft {

@@ -206,6 +206,10 @@ fn values(values: &[FacetCount]) -> Vec<FacetValueJson> {
     values.iter().map(|value| FacetValueJson { value: value.text.clone(), events: value.events }).collect()
 }
 
+fn lowest_cost(state: &State, showtime: &Showtime, now_ms: u64) -> Option<MoneyJson> {
+    Some(MoneyJson::new(state.lowest_cost(showtime, now_ms)?, showtime.details.currency))
+}
+
 fn showtime_json(app: &App, state: &State, showing: &IndexedShowtime, now_ms: u64) -> Option<ShowtimeJson> {
     let (showtime, venue) = (&showing.showtime, &showing.venue);
     let current = state.showtime(showtime.id)?;
@@ -219,7 +223,7 @@ fn showtime_json(app: &App, state: &State, showing: &IndexedShowtime, now_ms: u6
         venue: venue.id,
         venue_name: venue.details.name.clone(),
         city: venue.details.city.clone(),
-        price_from: showing.price(state.now_ms()).map(|(low, _)| MoneyJson::new(low, showtime.details.currency)),
+        price_from: lowest_cost(state, current, now_ms),
         tickets,
         sale: Sale::public(app, state, current, tickets, now_ms),
     })
@@ -236,6 +240,9 @@ fn hit_json(app: &App, state: &State, caller: &Caller, hit: &Hit, now_ms: u64) -
     });
     let tickets = EventTickets::new(app, state, visible.clone().map(|(_, current)| current), now_ms);
     let next = tickets.next.and_then(|next| visible.clone().find(|(_, current)| current.id == next.id));
+    let costs = visible.clone().filter_map(|(_, current)| lowest_cost(state, current, now_ms));
+    let is_lower = |one: &MoneyJson, low: &MoneyJson| one.currency == low.currency && one.amount < low.amount;
+    let price_from = costs.reduce(|low, one| if is_lower(&one, &low) { one } else { low });
     let listed = visible.take(SHOWTIMES_LISTED_MAX);
     let snippet = pieces(&hit.snippet);
     Some(HitJson {
@@ -254,7 +261,7 @@ fn hit_json(app: &App, state: &State, caller: &Caller, hit: &Hit, now_ms: u64) -
         showtimes_total: hit.showtime_indexes.len(),
         next_showtime: next.and_then(|(showing, _)| showtime_json(app, state, showing, now_ms)),
         tickets: tickets.left,
-        price_from: hit.price.map(|(low, currency)| MoneyJson::new(low, currency)),
+        price_from,
         distance_m: hit.distance_m,
     })
 }

@@ -193,3 +193,18 @@ async fn pagination_returns_every_result_once() {
     all.dedup();
     assert_eq!(all.len(), 7);
 }
+
+#[tokio::test]
+async fn the_price_filter_follows_a_step_until_its_tickets_have_gone() {
+    let node = node_with_search_index().await;
+    let fixture = Fixture::build(&node).await;
+    let euros = |cents| json!({"amount": cents, "currency": "EUR"});
+    let steps = json!([{"tickets": 1, "price": euros(2_000)}]);
+    let types = json!([{"id": "adult", "name": "Adult", "price": euros(4_000), "early_prices": steps}]);
+    let tiers = json!({"price_tiers": [{"id": "t1", "name": "All", "categories": ["All"], "ticket_types": types}]});
+    let changed = node.staff("PATCH", &format!("/api/v1/showtimes/{}", fixture.showtime), &tiers).await;
+    let cheap = async || search(&node, None, "price_max=2500&currency=EUR", changed.header("x-log-index")).await;
+    assert_eq!(cheap().await["items"][0]["price_from"], euros(2_000));
+    node.buyer("POST", &fixture.holds_path(), &json!({"places": ["1-1"]})).await.expect(201);
+    assert_eq!(cheap().await["total"], 0);
+}

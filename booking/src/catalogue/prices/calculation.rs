@@ -12,6 +12,8 @@
 
 use crate::catalogue::prices::{FeeAmount, Per, PriceTier, Prices, Tax, vat};
 use crate::finance::money::Money;
+use crate::rules_version;
+use crate::state::State;
 use serde::{Deserialize, Serialize};
 
 /// 100% in basis points.
@@ -234,6 +236,14 @@ impl Prices {
             }
         }
         on_top
+    }
+}
+
+impl State {
+    /// As [`Prices::ticket_total`], but a ticket whose list price is nothing has no fees.
+    pub fn ticket_total(&self, prices: &Prices, tier: u16, ticket_type: u16, price: i64) -> i64 {
+        let is_free = price == 0 && self.follows(rules_version::FREE_WITHOUT_FEES);
+        if is_free { 0 } else { prices.ticket_total(tier, ticket_type, price) }
     }
 }
 

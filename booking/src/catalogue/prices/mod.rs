@@ -212,14 +212,6 @@ impl Prices {
         }
         self.ticket_total(tier, ticket_type, price) + self.order_surcharges(price, 1, is_additional).total()
     }
-
-    /// The lowest and highest [`Prices::single_ticket_cost`] among a tier's types for everybody, if it has any.
-    pub fn cost_range(&self, tier: u16, now_ms: u64) -> Option<(i64, i64)> {
-        let visible = (0_u16..).zip(&self.tier(tier)?.types).filter(|(_, candidate)| candidate.is_for_everybody());
-        let costs =
-            || visible.clone().filter_map(|(ticket_type, _)| self.single_ticket_cost(tier, ticket_type, now_ms));
-        Some((costs().min()?, costs().max()?))
-    }
 }
 
 /// The fees and taxes of a new showtime that names none.

@@ -14,7 +14,7 @@ use crate::catalogue::prices::calculation::{Charge, Surcharges};
 use crate::catalogue::prices::terms::{PackageShare, Terms};
 use crate::command::AreaQuantity;
 use crate::finance::money::Currency;
-use crate::ids::{PlanId, VoucherId};
+use crate::ids::{MembershipId, PlanId, VoucherId};
 use crate::selling::orders::TicketPlace;
 
 /// A receipt line: tickets of one type at one price. All amounts are per ticket, in minor units.
@@ -292,8 +292,19 @@ impl PricedPlaces {
     }
 
     fn is_without_order_fees(&self) -> bool {
+        self.is_free_or_package() || self.member_terms().any(|(terms, _)| terms.waives_fees)
+    }
+
+    fn is_free_or_package(&self) -> bool {
         let has_no_prices = self.terms.as_ref().is_some_and(|all| all.iter().all(|one| one.has_no_price.is_some()));
-        has_no_prices || self.has_shares() || self.member_terms().any(|(terms, _)| terms.waives_fees)
+        has_no_prices || self.has_shares()
+    }
+
+    /// Whether the places would have per-order fees but for a membership.
+    pub(crate) fn has_order_fees_waived_by(&self, membership: MembershipId) -> bool {
+        let is_by_staff = self.without_fees() == Some(WithoutFees::AllPlaces);
+        self.member_terms().any(|(terms, _)| terms.waives_fees && terms.membership == Some(membership))
+            && !(is_by_staff || self.is_of_exchange() || self.is_free_or_package())
     }
 
     pub fn stored_terms(&self, line: u16) -> Option<&Terms> {

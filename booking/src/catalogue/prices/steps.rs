@@ -92,6 +92,32 @@ impl State {
         }
         self.open_prices(showtime, tier, of, now_ms).first().map_or(of.price, |open| open.price)
     }
+
+    /// What an order for only the next ticket of each of a tier's types costs, with all fees and taxes, in minor units.
+    pub fn costs_now<'a>(
+        &self,
+        showtime: &'a Showtime,
+        tier: u16,
+        now_ms: u64,
+    ) -> impl Iterator<Item = (&'a TicketType, i64)> {
+        let prices = &showtime.details.prices;
+        let types = (0_u16..).zip(prices.tier(tier).into_iter().flat_map(|tier| &tier.types));
+        types.map(move |(nth, of)| {
+            (of, prices.ticket_cost(tier, nth, self.price_now(showtime, tier, of, now_ms), false))
+        })
+    }
+
+    /// The lowest and highest cost among a tier's types for everybody, if it has any.
+    pub fn cost_range(&self, showtime: &Showtime, tier: u16, now_ms: u64) -> Option<(i64, i64)> {
+        let for_everybody = self.costs_now(showtime, tier, now_ms).filter(|(of, _)| of.is_for_everybody());
+        for_everybody.map(|(_, cost)| cost).minmax().into_option()
+    }
+
+    /// The lowest cost among a showtime's types for everybody, if everybody can book it.
+    pub fn lowest_cost(&self, showtime: &Showtime, now_ms: u64) -> Option<i64> {
+        let ranges = showtime.public_tiers().filter_map(|tier| self.cost_range(showtime, tier, now_ms));
+        ranges.map(|(lowest, _)| lowest).min()
+    }
 }
 
 #[derive(Debug, Clone)]

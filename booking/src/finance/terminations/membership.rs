@@ -14,9 +14,10 @@ use crate::finance::refunds::{self, Fees, NewRefund};
 use crate::ids::{MembershipId, OrderId, OrganizationId, RefundId, compose, time_of};
 use crate::limits::DAY_MS;
 use crate::operations::archive::ArchiveKey;
+use crate::rules_version;
 use crate::selling::memberships::periods::Phase;
 use crate::selling::memberships::{Membership, MembershipState};
-use crate::selling::orders::{Order, OrderState, Ticket};
+use crate::selling::orders::{Order, OrderPart, OrderState, Ticket};
 use crate::state::{Context, State};
 
 /// For how many days after its order a membership's savings are counted. The notice itself comes within about 14.
@@ -101,13 +102,31 @@ impl State {
         } else {
             (line.ticket_type, line.price - line.discount + terms.amount)
         };
-        Some((prices.ticket_total(line.tier, ticket_type, price) - line.unit_total()).max(0))
+        Some((self.ticket_total(&prices, line.tier, ticket_type, price) - line.unit_total()).max(0))
     }
 
-    /// What a membership has saved on an order's tickets that are paid for.
+    /// The per-order fees that a membership has waived, while any of the order's tickets is paid for.
+    fn saved_order_fees(&self, order: &Order, membership: MembershipId) -> i64 {
+        if !self.follows(rules_version::WHOLE_NOTICES) || !order.tickets.iter().any(Ticket::is_paid_for) {
+            return 0;
+        }
+        // An order has its fixed fees only once.
+        let mut has_fixed_fees = order.parts.iter().any(|part| part.places.per_order().fees > 0);
+        let waived = order.parts.iter().filter(|part| part.places.has_order_fees_waived_by(membership));
+        let fees = waived.filter_map(|OrderPart { showtime, places, .. }| {
+            let discount: i64 = places.member_terms().map(|(terms, count)| terms.amount * i64::from(count)).sum();
+            let price = places.subtotal() - places.discount() + discount;
+            let is_further = std::mem::replace(&mut has_fixed_fees, true);
+            Some(self.prices_of(*showtime, places.prices)?.order_surcharges(price, places.count(), is_further).total())
+        });
+        fees.sum()
+    }
+
+    /// What a membership has saved on an order's fees, and on its tickets that are paid for.
     fn savings_in(&self, order: &Order, membership: MembershipId) -> i64 {
         let paid = order.tickets.iter().filter(|ticket| ticket.is_paid_for());
-        paid.filter_map(|ticket| self.saving(order, ticket, membership)).sum()
+        let on_tickets: i64 = paid.filter_map(|ticket| self.saving(order, ticket, membership)).sum();
+        on_tickets + self.saved_order_fees(order, membership)
     }
 
     /// The orders on which a membership has saved something, with the amounts.

@@ -55,8 +55,8 @@ fn saving(state: &State, order: &Order, ticket: &Ticket) -> Option<i64> {
     let (part, line) = order.part_of(ticket).zip(ticket.line(order))?;
     let terms = part.places.stored_terms(ticket.line).filter(|terms| !terms.is_free)?;
     let price = line.price - line.discount + terms.share?.amount_off(line.price);
-    let single = state.prices_of(part.showtime, part.places.prices)?.ticket_total(line.tier, line.ticket_type, price);
-    Some(single - line.unit_total())
+    let prices = state.prices_of(part.showtime, part.places.prices)?;
+    Some(state.ticket_total(&prices, line.tier, line.ticket_type, price) - line.unit_total())
 }
 
 /// The savings of the tickets that stay, as far as those that are given up can pay for them. Dates that are called off

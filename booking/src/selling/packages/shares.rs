@@ -85,7 +85,8 @@ impl ResolvedPrice<'_> {
             let (prices, share) = (&date.details.prices, self.shares.get(nth).copied().unwrap_or(0));
             let single = self.tier_at(date).and_then(|(index, tier)| {
                 let (nth, found) = self.entered.type_in(tier).or_else(|| usual_type(tier))?;
-                Some(prices.ticket_total(index, nth, dates.state.price_now(date, index, found, dates.now_ms)))
+                let price = dates.state.price_now(date, index, found, dates.now_ms);
+                Some(dates.state.ticket_total(prices, index, nth, price))
             });
             (together + prices.without_fees(share), singly + single.unwrap_or(0))
         })

@@ -30,12 +30,17 @@ use crate::store::table::Stored;
 use crate::{Added, limits, rules_version};
 
 /// For each price tier, whether it matches the preferences and its default ticket type is sold in the wanted quantity.
-pub(crate) fn acceptable_tiers(showtime: &Showtime, preferences: &Preferences, now_ms: u64) -> Vec<bool> {
+pub(crate) fn acceptable_tiers(
+    state: &State,
+    showtime: &Showtime,
+    preferences: &Preferences,
+    now_ms: u64,
+) -> Vec<bool> {
     let prices = &showtime.details.prices;
     let acceptable = |(index, tier): (u16, &PriceTier)| {
         let Some((nth, default_type)) = tier.default_type() else { return false };
         let named = preferences.tiers.is_empty() || preferences.tiers.contains(&tier.id);
-        let costs = || prices.ticket_total(index, nth, default_type.price_at(now_ms));
+        let costs = || state.ticket_total(prices, index, nth, default_type.price_at(now_ms));
         named
             && (default_type.min_per_order..=default_type.max_per_order).contains(&preferences.quantity)
             && preferences.highest_price.is_none_or(|highest| costs() <= highest)
@@ -46,7 +51,7 @@ pub(crate) fn acceptable_tiers(showtime: &Showtime, preferences: &Preferences, n
 /// Whether seats on public sale match the preferences, so that there is no need to wait.
 pub(crate) fn has_seats_for(state: &State, showtime: &Showtime, preferences: &Preferences, now_ms: u64) -> bool {
     let inventory = state.inventory(showtime.id);
-    inventory.is_some_and(|view| find_places(view, showtime, preferences, now_ms).is_some())
+    inventory.is_some_and(|view| find_places(state, view, showtime, preferences, now_ms).is_some())
 }
 
 /// For the invariants: finds a waiting entry that free seats match. There should be none once allocation has finished.
@@ -84,12 +89,13 @@ pub(crate) struct MatchedPlaces {
 /// Finds the best places that match the preferences. Tiers without a minimum quantity can be mixed; the others are
 /// searched one at a time.
 pub(crate) fn find_places(
+    state: &State,
     view: &Inventory,
     showtime: &Showtime,
     preferences: &Preferences,
     now_ms: u64,
 ) -> Option<MatchedPlaces> {
-    let tiers = acceptable_tiers(showtime, preferences, now_ms);
+    let tiers = acceptable_tiers(state, showtime, preferences, now_ms);
     let has_no_minimum =
         |tier: &PriceTier| tier.default_type().is_some_and(|(_, default_type)| default_type.min_per_order <= 1);
     let showtime_tiers = &showtime.details.prices.tiers;
@@ -346,7 +352,7 @@ impl AllocationPass {
 
     /// Offers seats to one entry. Returns false if none match.
     fn try_offer(&mut self, state: &mut State, cx: &mut Context, entry: &Entry) -> bool {
-        let found = find_places(&self.view, &self.showtime, &entry.preferences, cx.now_ms);
+        let found = find_places(state, &self.view, &self.showtime, &entry.preferences, cx.now_ms);
         let Some(MatchedPlaces { seats, area, places }) = found else { return false };
         let ends_at_ms = self.offer_ends_ms(cx.now_ms);
         let id = HoldId(derive_id(cx.now_ms, cx.at, cx.offers_created));
@@ -418,7 +424,7 @@ impl AllocationPass {
             return;
         }
         let Some(until_ms) = self.set_aside_deadline_ms(entry, cx.now_ms) else { return };
-        let tiers = acceptable_tiers(&self.showtime, preferences, cx.now_ms);
+        let tiers = acceptable_tiers(state, &self.showtime, preferences, cx.now_ms);
         let returned: BTreeSet<u32> = self.held.seats.union(&self.freed.seats).copied().collect();
         let seats: BTreeSet<u32> = if preferences.together {
             let side_by_side = |quantity| {

@@ -175,7 +175,7 @@ impl<'a> InvitationPass<'a> {
 
     /// Offers seats to one person. Returns false if none match.
     fn try_offer(&mut self, state: &mut State, cx: &mut Context, entry: &Entry, preferences: &Preferences) -> bool {
-        let found = allocation::find_places(&self.view, &self.to, preferences, cx.now_ms);
+        let found = allocation::find_places(state, &self.view, &self.to, preferences, cx.now_ms);
         let Some(allocation::MatchedPlaces { seats, area, places }) = found else { return false };
         let new_id = derive_id(cx.now_ms, cx.at, cx.offers_created);
         cx.offers_created += 1;
@@ -303,7 +303,8 @@ pub(crate) fn find_overlooked(state: &State, date: &ExtraDate) -> Option<EntryId
             .filter(|entry| entry.preferences.highest_price.is_none() && is_eligible(state, date, entry, now_ms))
             .is_some_and(|entry| {
                 let preferences = map_preferences(&entry.preferences, from, to, view.plan());
-                preferences.is_some_and(|preferences| allocation::find_places(view, to, &preferences, now_ms).is_some())
+                preferences
+                    .is_some_and(|preferences| allocation::find_places(state, view, to, &preferences, now_ms).is_some())
             })
     };
     state.waitlists.in_line(date.id.from, 0).map(|(_, id)| id).find(is_overlooked)

@@ -161,7 +161,7 @@ fn validate_preferences(
     if preferences.sections.iter().any(|section| plan.sections.iter().all(|candidate| candidate.name != *section)) {
         return Err(Rejection::NotFound(Resource::Section));
     }
-    if allocation::acceptable_tiers(showtime, preferences, now_ms).iter().all(|is_acceptable| !is_acceptable) {
+    if allocation::acceptable_tiers(state, showtime, preferences, now_ms).iter().all(|is_acceptable| !is_acceptable) {
         return Err(Violation::NoSuitableTicket.into());
     }
     let sorted = |names: &[Box<str>]| {

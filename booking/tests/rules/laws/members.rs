@@ -180,6 +180,13 @@ impl Story {
                 saved += if is_plain { Fair { member: None, ..*fair }.price() - fair.price() } else { 0 };
                 tickets += 1;
             }
+            let is_waived_by_it = |ticket: &Ticket| {
+                let fair = self.tickets.get(&ticket.id).filter(|one| !one.has_no_fees && one.list > 0);
+                fair.and_then(|one| one.member).is_some_and(|own| own.membership == membership.0 && own.waives_fees)
+            };
+            if order.tickets.iter().any(Ticket::is_paid_for) && order.tickets.iter().all(is_waived_by_it) {
+                saved += self.tariff.order_fee;
+            }
         }
         (saved, tickets)
     }

@@ -167,7 +167,7 @@ impl Runner {
                 let now_ms = self.fixture.now_ms;
                 let showtime = self.fixture.state.showtime(self.showtime(showtime).0).unwrap();
                 let prices = &showtime.details.prices;
-                let range = |tier: u16| prices.cost_range(tier, now_ms);
+                let range = |tier: u16| self.fixture.state.cost_range(showtime, tier, now_ms);
                 let tiers = (0_u16..).zip(&prices.tiers).map(|(index, tier)| match range(index) {
                     Some((from, to)) => format!("{} {} to {}", tier.id, money(from), money(to)),
                     None => format!("{} none", tier.id),

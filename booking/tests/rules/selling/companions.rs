@@ -115,8 +115,8 @@ fn a_buyer_gets_one_companion_for_each_space_and_staff_can_sell_more() {
     office.hold_party(MONDAY, &[1, 7], &[0, 2]).unwrap();
     let plain = office.hold_party(MONDAY, &[3], &[]).unwrap();
     assert_eq!(office.fixture.state.hold(plain).unwrap().places.total(), ADULT_TOTAL, "it is not the default type");
-    let prices = &office.fixture.state.showtime(MONDAY).unwrap().details.prices;
-    assert_eq!(prices.cost_range(0, 0), Some((ADULT_TOTAL, ADULT_TOTAL)));
+    let state = &office.fixture.state;
+    assert_eq!(state.cost_range(state.showtime(MONDAY).unwrap(), 0, 0), Some((ADULT_TOTAL, ADULT_TOTAL)));
 
     office.clerk = CLERK;
     let hold = office.hold_party(MONDAY, &[4], &[5]).unwrap();

@@ -178,6 +178,21 @@ fn joining_is_rejected_while_matching_seats_are_on_sale() {
 }
 
 #[test]
+fn a_free_ticket_is_within_any_price_limit_although_its_tier_has_a_fee() {
+    let (mut fixture, showtime) = sold_out();
+    let mut details = fixture.state.showtime(showtime).unwrap().details.clone();
+    let mut prices = (*details.prices).clone();
+    prices.tiers.iter_mut().flat_map(|tier| &mut tier.types).for_each(|kind| kind.price = 0);
+    details.prices = prices.into();
+    let expected = fixture.state.showtime(showtime).unwrap().version;
+    fixture
+        .must(Command::UpdateShowtime(UpdateShowtime { id: showtime, organization: SHOP, expected, details }.into()));
+    join(&mut fixture, 1, showtime, Preferences { highest_price: Some(0), ..preferences(1) });
+    refund_seats(&mut fixture, &[0]);
+    assert_eq!(offered(&fixture, 1), [0]);
+}
+
+#[test]
 fn offers_match_preferences() {
     let (mut fixture, showtime) = sold_out();
     join(&mut fixture, 1, showtime, Preferences { sections: ["circle".into()].into(), ..preferences(1) });

@@ -1,5 +1,6 @@
 //! Notices of withdrawal and cancellation.
 
+use booking::catalogue::prices::{Fee, FeeAmount, Per};
 use booking::command::rejection::Conflict;
 use booking::command::{ChangeTermination, DeclareTermination, EraseBuyer, TerminationChange};
 use booking::finance::books::invoices::TaxRounding;
@@ -137,6 +138,24 @@ fn waived_fees_are_savings_too() {
     let order = office.order_paid("ada", &[], Some(false));
     office.book("ada", SHOW, 3);
     assert_eq!(office.withdraw_membership(order.id), Ok([PRICE - 3 * 253, 3 * 253]));
+}
+
+#[test]
+fn a_waived_order_fee_is_saved_once_for_each_order_that_stands() {
+    let withdrawal = |order_fee| {
+        let mut office = BoxOffice::with_friends();
+        office.set_scheme(super::FRIENDS, |scheme| {
+            (scheme.benefits.discount, scheme.benefits.waives_fees) = (None, true);
+        });
+        let fee = Fee { name: "Post".into(), amount: FeeAmount::Absolute(order_fee), per: Per::Order };
+        office.reprice(SHOW, |prices| (prices.fees, prices.taxes) = (vec![fee], Vec::new()));
+        let order = office.order_paid("ada", &[], Some(false));
+        let [_, refunded] = [2, 1].map(|tickets| office.book("ada", SHOW, tickets));
+        office.refund_by_buyer(refunded.id).unwrap();
+        office.withdraw_membership(order.id).unwrap()
+    };
+    let [refund, set_off] = withdrawal(1);
+    assert_eq!(withdrawal(201), [refund - 200, set_off + 200]);
 }
 
 #[test]
