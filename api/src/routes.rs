@@ -244,7 +244,7 @@ rows! {
     selling::door::scan                                      SCAN           Change,
     selling::door::undo_admission                            SCAN           Change,
     selling::door::uploads::upload                           SCAN           Change,
-    selling::door::attendance::read                          SCAN           Read,
+    selling::door::attendance::read                          FRONT_OF_HOUSE Read,
     selling::door::list::read                                SCAN           Read,
     selling::extras::collecting::list                        ORDERS         Read,
     selling::extras::collecting::collect                     SCAN           Change,
