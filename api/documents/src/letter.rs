@@ -16,8 +16,8 @@ use crate::ticket::PrintedTicket;
 
 const TEXT_SIZE: f32 = 11.0;
 /// Where the address shows in an envelope's window (DIN 5008, form B).
-const WINDOW: Column = Column { left: 71.0, width: 226.0 };
-const WINDOW_TOP: f32 = 177.0;
+pub(crate) const WINDOW: Column = Column { left: 71.0, width: 226.0 };
+pub(crate) const WINDOW_TOP: f32 = 177.0;
 const WINDOW_HEIGHT: f32 = 78.0;
 const LOGO_SIZE_MAX: (f32, f32) = (180.0, 56.0);
 /// Where a sheet is folded for such an envelope.
@@ -88,6 +88,10 @@ impl PdfPage<'_, '_> {
         }
         let sender = TextStyle::new(&fonts.plain, 7.0, MUTED_COLOUR);
         self.wrapped_text(WINDOW, WINDOW_TOP - 22.0, sender, &fonts.printable(&head.sender), 2);
+        self.draw_fold_marks();
+    }
+
+    pub(crate) fn draw_fold_marks(&mut self) {
         self.rectangles(FOLDS.map(|y| (14.0, y, 10.0, 0.5)), MUTED_COLOUR);
     }
 

@@ -5,9 +5,10 @@ use booking::finance::books::invoice_details::InvoiceDetails;
 use booking::finance::books::invoices::{Invoice, Party};
 use translations::{TablesFinance, TablesInvoice, fill};
 
-use super::sheet::{AddressBlock, BUYER_TOP, FONT_SIZE, PARTY_WIDTH, Row, SELLER_TOP, Sheet, TITLE_TOP, height, wrap};
+use super::sheet::{AddressBlock, FONT_SIZE, PARTY_WIDTH, Row, SELLER_TOP, Sheet, TITLE_TOP, height, wrap};
 use super::{format_time, locale, payment_reference, title, zone};
 use crate::fonts::Fonts;
+use crate::letter::WINDOW_TOP;
 use crate::pdf_page::{LEFT, RIGHT};
 use crate::spreadsheet::Locale;
 use crate::{labels, time};
@@ -159,7 +160,7 @@ pub(super) fn sheet<'a>(fonts: &'a Fonts, invoice: &Invoice, details: &InvoiceDe
     let seller = content.address(&invoice.settings.seller, &details.seller_country);
     let buyer = content.address(&invoice.buyer, &details.buyer_country);
     let below = |top: f32, address: &AddressBlock| top + height(address.name_lines_max + address.lines.len() + 1);
-    let title_top = TITLE_TOP.max(below(SELLER_TOP, &seller)).max(below(BUYER_TOP, &buyer));
+    let title_top = TITLE_TOP.max(below(SELLER_TOP, &seller)).max(below(WINDOW_TOP, &buyer));
     let (fields, header, lines) = (content.fields(), content.header(), content.lines());
     let (column_edges, text_width) = content.columns(&header, &lines);
     let line_row = |(text, figures): (String, _)| Row {

@@ -2,6 +2,7 @@
 //! envelope. Coordinates are in points from the top left corner.
 
 use crate::fonts::{Fonts, OMISSION};
+use crate::letter::{WINDOW, WINDOW_TOP};
 use crate::pdf_page::{
     Column, FULL_WIDTH, LEFT, MUTED_COLOUR, PAGE_SIZE, Pdf, PdfError, PdfPage, RIGHT, RULE_COLOUR, TEXT_COLOUR,
     TextStyle,
@@ -14,9 +15,8 @@ const BOTTOM: f32 = PAGE_SIZE.1 - 72.0;
 /// The width of the seller's and the buyer's address.
 pub(super) const PARTY_WIDTH: f32 = 225.0;
 pub(super) const SELLER_TOP: f32 = 48.0;
-pub(super) const BUYER_TOP: f32 = 128.0;
 /// The y position of the title, unless a long address pushes it down.
-pub(super) const TITLE_TOP: f32 = 262.0;
+pub(super) const TITLE_TOP: f32 = 290.0;
 
 /// A line of the table, or a paragraph below it.
 #[derive(Default)]
@@ -122,7 +122,8 @@ impl Sheet<'_> {
 
     fn draw_letterhead(&self, canvas: &mut PdfPage<'_, '_>) {
         self.draw_address(canvas, &self.seller, RIGHT - PARTY_WIDTH, SELLER_TOP);
-        self.draw_address(canvas, &self.buyer, LEFT, BUYER_TOP);
+        self.draw_address(canvas, &self.buyer, WINDOW.left, WINDOW_TOP);
+        canvas.draw_fold_marks();
         let heading = TextStyle::new(&self.fonts.bold, 18.0, TEXT_COLOUR);
         let mut y = canvas.wrapped_text(FULL_WIDTH, self.title_top, heading, &self.title, 1);
         let muted = TextStyle::new(&self.fonts.plain, FONT_SIZE, MUTED_COLOUR);
