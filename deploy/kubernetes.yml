@@ -78,7 +78,8 @@ spec:
   serviceName: usher-nodes
   # No node is ready without a majority, so none may wait for another to be ready. Updates still replace one pod at a time.
   podManagementPolicy: Parallel
-  # Time for a restarted node to catch up before the next one stops.
+  # Extra time for a restarted node before the next one stops. Older Kubernetes ignores it with Parallel, and then
+  # only the readiness probe waits for the node to catch up.
   minReadySeconds: 15
   selector:
     matchLabels:

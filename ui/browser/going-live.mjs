@@ -168,7 +168,7 @@ export const goingLive = (demo) => ({
     const page = await clerk(demo, '/admin', owner);
     await step(page, 'payments').getByText('only a test').waitFor();
     assert.equal(await button(page, 'Skip for now').count(), 0);
-    await step(page, 'mail').getByText('Ask your administrator').waitFor();
+    await step(page, 'mail').getByText('Ask your operator').waitFor();
     assert.equal(await step(page, 'backup').getAttribute('data-state'), 'unknown');
     await look(page, 'checklist-owner');
     await nav(page, 'Settings');

@@ -155,7 +155,7 @@ export const queues = (demo) => ({
     await button(plain, 'Join the queue').click();
     await plain.getByText('You’re in the right place.').waitFor();
     await openSale(demo, id);
-    await plain.getByRole('link', { name: 'Choose your seats' }).waitFor({ timeout: 60_000 });
+    await plain.getByRole('link', { name: 'Choose your tickets' }).waitFor({ timeout: 60_000 });
     assert.deepEqual(page.complaints, []);
   },
 

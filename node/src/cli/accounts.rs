@@ -16,7 +16,7 @@ pub(crate) enum MemberCommand {
     Invite {
         /// The e-mail address to invite.
         email: String,
-        /// Their role: scanner, staff or owner.
+        /// Their role: `scanner`, `box_office`, `accountant`, `staff` or `owner`.
         #[arg(long)]
         role: String,
         /// Also make them an operator.
@@ -30,7 +30,7 @@ pub(crate) enum MemberCommand {
     Role {
         /// The member's user id.
         user: String,
-        /// The new role: scanner, staff or owner.
+        /// The new role: `scanner`, `box_office`, `accountant`, `staff` or `owner`.
         role: String,
     },
     /// Remove a member.

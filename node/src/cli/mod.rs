@@ -97,7 +97,7 @@ impl Globals {
 #[derive(Debug, Args)]
 pub(crate) struct NodeArgs {
     /// Let this node stand for election although the end of its log was cut off. Use this only if the voters that do
-    /// not answer are lost for good, and only on the node with the longest log. See "Lost a voter after a power cut" in
+    /// not answer are lost for good, and only on the node with the longest log. See "No leader after a power cut" in
     /// the manual.
     #[arg(long)]
     pub(crate) trust_cut_tail: bool,

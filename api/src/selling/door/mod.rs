@@ -95,9 +95,9 @@ impl ScanBody {
 #[schema(as = Scanned)]
 struct ScannedJson<'a> {
     /// `admitted`, `left`, `already_inside`, `not_inside`, `wrong_showtime`, `void`, `replaced` (the ticket was
-    /// transferred and has a new code) or `unknown`. For codes also `unreadable` (not a ticket code) or `forged` (not
-    /// signed by the organization, or with a very old key), and `issued_after_backup` (genuine, but the cluster was
-    /// restored from a backup that is older than the code). With `slots`, also `too_early` and `too_late`.
+    /// transferred or reissued) or `unknown`. For codes also `unreadable` (not a ticket code) or `forged` (not signed
+    /// by the organization, or with a very old key), and `issued_after_backup` (genuine, but the cluster was restored
+    /// from a backup that is older than the code). With `slots`, also `too_early` and `too_late`.
     verdict: &'static str,
     /// Whether to let the person through.
     ok: bool,

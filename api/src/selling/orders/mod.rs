@@ -133,7 +133,8 @@ pub(crate) struct OrderBody {
     #[schema(value_type = Option<String>)]
     customer: Option<CustomerId>,
     /// Whether the season tickets take the place of the customer's open offer in their package, whose seats are then
-    /// released. By default they do if they are at least as many.
+    /// released. By default they do if they are at least as many or include one of its seats, unless the offer is
+    /// from the waitlist.
     replaces_offer: Option<bool>,
     /// Only at the box office: a showtime for which the tickets are admitted at once.
     #[schema(value_type = Option<String>)]

@@ -45,7 +45,7 @@ async fn a_refund_offers_only_money_that_was_received() {
     let payout = json!({ "refund": refund["id"], "tenders": [{ "method": "cash" }] });
     post(&node, &format!("{unpaid}/payouts"), payout).await.problem(409, "conflict");
     let mail = mail_texts(&node, "ada").await;
-    assert!(mail.contains("taken €93.00 off your invoice") && !mail.contains("collect"), "{mail}");
+    assert!(mail.contains("taken €93.00 off what you owe") && !mail.contains("collect"), "{mail}");
 
     post(&node, &format!("{part_paid}/refunds"), json!({})).await.expect(201);
     let mail = mail_texts(&node, "ben").await;

@@ -361,7 +361,7 @@ async fn a_continuing_subscription_is_invoiced_and_cancelled_with_the_orders_lin
     let refund = get(node, &format!("orders/{}", id(&order))).await["refunds"][0].take();
     assert_eq!(refund["ended_saving"]["amount"], 4_650 - 3_000);
     let receipt = house.last_mail("received your cancellation").await;
-    for sentence in ["The contract has ended", "taken €13.50 off your invoice", "deducted €16.50"] {
+    for sentence in ["The contract has ended", "taken €13.50 off what you owe", "deducted €16.50"] {
         assert!(receipt.contains(sentence) && !receipt.contains("Your refund is"), "{receipt}");
     }
 }

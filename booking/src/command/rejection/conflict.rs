@@ -332,7 +332,7 @@ reasons! {
     NetworkLimit => "too many places have been held from your network without being paid for: pay for those, or try \
         again in a few minutes",
     GiftBalanceDiffers => "this gift voucher was imported before, with another balance",
-    SaleWithoutTill => "this payment was recorded without a till, so it cannot become cash: make it unpaid, and record \
-        the cash as a new payment in your till",
+    SaleWithoutTill => "this payment was recorded without a till, so it cannot become cash: undo it or cancel the sale, \
+        and record the cash in your till",
     GiftMaybeImported => "this balance was imported before, for somebody of this name or somebody who has been erased",
 }

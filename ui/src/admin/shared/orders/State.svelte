@@ -14,5 +14,6 @@
 {:else if order.unpaid?.amount && isOverdue}<span class="tag bad">{word('owed.overdue')}</span>
 {:else if order.unpaid?.amount}<span class="tag warn">{word(isOnInvoice(order) ? 'owed.invoice' : 'owed.payment')}</span>
 {:else if awaitsTransfer(order)}<span class="tag warn">{word('owed.transfer')}</span>
+{:else if order.state === 'paid' && (order.balance?.written_off || order.balance?.unpaid_written_off.amount)}<span class="tag">{word('owed.written_off')}</span>
 {:else if order.state === 'paid' && order.payments[0]?.kind === 'comp'}<span class="tag ok">{word('order.complimentary')}</span>
 {:else}<span class="tag" class:ok={order.state === 'paid'} class:warn={order.state === 'pending'}>{tell(`order.${cancelledState(order) ?? order.state}` as StaffKey)}</span>{/if}
