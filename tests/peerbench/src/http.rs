@@ -1,7 +1,7 @@
 //! A small HTTP/1.1 keep-alive client: one connection, one request at a time, one
 //! write per request. It costs far less CPU than the servers it drives.
 
-use anyhow::{bail, Context, Result};
+use anyhow::{Context, Result, bail};
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -49,11 +49,7 @@ impl Conn {
     async fn call_inner(&mut self, method: &str, path: &str, headers: &str, body: &[u8]) -> Result<(u16, Vec<u8>)> {
         use std::io::Write;
         self.out.clear();
-        write!(
-            self.out,
-            "{method} {path} HTTP/1.1\r\nhost: {}\r\n{headers}",
-            self.addr
-        )?;
+        write!(self.out, "{method} {path} HTTP/1.1\r\nhost: {}\r\n{headers}", self.addr)?;
         if !body.is_empty() {
             write!(self.out, "content-type: application/json\r\ncontent-length: {}\r\n", body.len())?;
         }

@@ -8,11 +8,11 @@ mod procstat;
 mod report;
 mod workload;
 
-use anyhow::{bail, Context, Result};
+use anyhow::{Context, Result, bail};
 use std::collections::HashMap;
 use std::io::Write;
-use std::sync::atomic::AtomicI64;
 use std::sync::Arc;
+use std::sync::atomic::AtomicI64;
 use std::time::Duration;
 use tokio::sync::Mutex;
 use workload::{Backend, Params};
@@ -71,7 +71,10 @@ fn main() -> Result<()> {
     }
     let a = Args(m);
     // The load generator uses one thread by default, because the servers need the cores.
-    let threads: usize = a.num("threads", if cmd.ends_with("-server") || cmd.ends_with("-node") || cmd == "ceil-leader" { 2 } else { 1 })?;
+    let threads: usize = a.num(
+        "threads",
+        if cmd.ends_with("-server") || cmd.ends_with("-node") || cmd == "ceil-leader" { 2 } else { 1 },
+    )?;
     let rt = if threads > 1 {
         tokio::runtime::Builder::new_multi_thread().worker_threads(threads).enable_all().build()?
     } else {
@@ -79,12 +82,22 @@ fn main() -> Result<()> {
     };
     let sync = a.num("sync", 1u8).unwrap_or(1) == 1;
     match cmd.as_str() {
-        "fsync" => emit(&a, &ceiling::fsync(a.get("dir")?, a.num("secs", 5)?, a.num("bytes", 512)?, a.num("threads", 1)?, a.num("append", 0u8)? == 1)?),
+        "fsync" => emit(
+            &a,
+            &ceiling::fsync(
+                a.get("dir")?,
+                a.num("secs", 5)?,
+                a.num("bytes", 512)?,
+                a.num("threads", 1)?,
+                a.num("append", 0u8)? == 1,
+            )?,
+        ),
         "ceil-follower" => ceiling::follower(a.get("listen")?, a.get("file")?, sync),
         "ceil-leader" => rt.block_on(ceiling::leader(a.get("listen")?, a.list("followers"), a.get("file")?, sync)),
         "echo-server" => rt.block_on(ceiling::echo_server(a.get("listen")?)),
         "echo-load" => {
-            let v = rt.block_on(ceiling::echo_load(a.list("endpoints"), a.num("conns", 64)?, a.num("secs", 5)?, pids(&a)))?;
+            let v =
+                rt.block_on(ceiling::echo_load(a.list("endpoints"), a.num("conns", 64)?, a.num("secs", 5)?, pids(&a)))?;
             emit(&a, &v)
         }
         "wait" => rt.block_on(wait(a.list("endpoints"))),
