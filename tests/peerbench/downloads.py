@@ -5,15 +5,11 @@
 """
 
 import argparse
-import os
 import subprocess
 import time
-import urllib.request
 from pathlib import Path
 
 from nodes import Node, created, demo
-
-CHUNK_BYTES = 1 << 20
 
 
 def sell(usher: Path, node: Node, orders: int) -> None:
@@ -23,11 +19,8 @@ def sell(usher: Path, node: Node, orders: int) -> None:
 
 
 def seconds_to_download(node: Node, path: str) -> float:
-    request = urllib.request.Request(f"{node.url}/api/v1/{path}", headers={"authorization": f"Bearer {os.environ['USHER_KEY']}"})
     began = time.monotonic()
-    with urllib.request.urlopen(request, timeout=300) as response:
-        while response.read(CHUNK_BYTES):
-            pass
+    node.send(path)
     return time.monotonic() - began
 
 

@@ -20,12 +20,16 @@ class Node:
     url: str
     pid: int
 
-    def call(self, path: str, body: object = None) -> Any:
-        """Reads from the API as staff, or posts the body."""
+    def send(self, path: str, body: object = None, method: str | None = None) -> bytes:
+        """Reads from the API as staff, or sends the body, by default with POST."""
         headers = {"authorization": f"Bearer {os.environ['USHER_KEY']}", "content-type": "application/json"}
         data = None if body is None else json.dumps(body).encode()
-        with urllib.request.urlopen(urllib.request.Request(f"{self.url}/api/v1/{path}", data, headers), timeout=30) as response:
-            return json.load(response)
+        request = urllib.request.Request(f"{self.url}/api/v1/{path}", data, headers, method=method)
+        with urllib.request.urlopen(request, timeout=300) as response:
+            return bytes(response.read())
+
+    def call(self, path: str, body: object = None) -> Any:
+        return json.loads(self.send(path, body))
 
     def metrics(self) -> dict[str, float]:
         """By name and labels, as the page has them."""
