@@ -11056,7 +11056,7 @@ export interface components {
             ticket_type?: string;
         };
         Imports: {
-            /** @description The number of tickets that have been imported as sold. */
+            /** @description The number of tickets that have been imported as sold, without archived ones and those of subscribers. */
             tickets: number;
             /** @description The number of buyers who have not been sent their new tickets yet. */
             untold: number;
@@ -12621,6 +12621,11 @@ export interface components {
             quantity: number | null;
             /** @default  */
             row: string;
+            /**
+             * @description If `is_new` is false, the `says` of the findings that it answers. Without it, the most likely ticket is taken.
+             * @default []
+             */
+            same_as: string[];
             /** @default  */
             seat: string;
             /** @default  */
@@ -12792,7 +12797,7 @@ export interface components {
             marketing_consent?: string | null;
             memberships?: components["schemas"]["WantedMembership"][];
             payment: components["schemas"]["PaymentBody"];
-            /** @description Whether the season tickets take the place of the customer's open offer in their package, whose seats are then released. By default they do if they are at least as many. */
+            /** @description Whether the season tickets take the place of the customer's open offer in their package, whose seats are then released. By default they do if they are at least as many or include one of its seats, unless the offer is from the waitlist. */
             replaces_offer?: boolean | null;
             /** @description Also send text messages to the buyer's `phone`. If the number has no country code, the venue's country is assumed. */
             text_messages?: boolean;
@@ -14732,7 +14737,7 @@ export interface components {
             ticket?: components["schemas"]["Ticket"] | null;
             /** @description The name of the ticket's type, such as Child, or of its tier if that has no types. */
             ticket_type_name?: string | null;
-            /** @description `admitted`, `left`, `already_inside`, `not_inside`, `wrong_showtime`, `void`, `replaced` (the ticket was transferred and has a new code) or `unknown`. For codes also `unreadable` (not a ticket code) or `forged` (not signed by the organization, or with a very old key), and `issued_after_backup` (genuine, but the cluster was restored from a backup that is older than the code). With `slots`, also `too_early` and `too_late`. */
+            /** @description `admitted`, `left`, `already_inside`, `not_inside`, `wrong_showtime`, `void`, `replaced` (the ticket was transferred or reissued) or `unknown`. For codes also `unreadable` (not a ticket code) or `forged` (not signed by the organization, or with a very old key), and `issued_after_backup` (genuine, but the cluster was restored from a backup that is older than the code). With `slots`, also `too_early` and `too_late`. */
             verdict: string;
         };
         /**
