@@ -95,9 +95,9 @@ impl TestCaller {
                     let by_script = node.request(method, path, &[("cookie", browser.cookie())], &Value::Null).await;
                     let statuses = [&by_script, &on_page].map(access_status);
                     assert_eq!(statuses[0], statuses[1], "{method} {path} without a browser's headers");
-                    // An answer that names the time differs by itself.
+                    // An answer that names the time differs by itself. Free disk space can even change and change back.
                     let again = browser.request(node, method, path, &Value::Null).await;
-                    if on_page.status.is_success() && again.body == on_page.body {
+                    if on_page.status.is_success() && again.body == on_page.body && path != "/api/v1/cluster/health" {
                         assert!(by_script.body == on_page.body, "the body of {path} without a browser's headers");
                     }
                 }

@@ -123,7 +123,7 @@ async fn a_transferred_ticket_is_valid_for_its_new_holder_only() {
 async fn a_key_that_may_only_read_sees_the_attendance() {
     let door = Door::start().await;
     let created = door.node.staff("POST", "/api/v1/keys", &json!({"name": "Foyer", "scopes": ["read"]})).await;
-    let key = created.expect(201)["key"].take();
+    let key = created.expect(201)["secret"].take();
     let counts = door.node.with_token(key.as_str().unwrap(), "GET", &door.path("attendance"), &Value::Null).await;
     assert_eq!(counts.expect(200)["came"], 0);
 }

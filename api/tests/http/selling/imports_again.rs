@@ -91,7 +91,8 @@ async fn a_code_goes_to_the_earlier_ticket_that_the_answer_names() {
     // The later line is answered first, which changes the question about the other.
     for (at, name) in [(1, "Ga Two"), (0, "Hal Three")] {
         let preview = house.import(&json!({"preview": true}), &lines).await.expect(200);
-        let says = &preview["findings"][at]["says"];
+        let is_its_doubt = |one: &&Value| one["why"] == "maybe_known" && one["line"] == lines[at]["line"];
+        let says = &preview["findings"].as_array().unwrap().iter().find(is_its_doubt).unwrap()["says"];
         assert!(says.as_str().unwrap().starts_with(name), "{says}");
         lines[at] = with(lines[at].clone(), &json!({"is_new": false, "same_as": [says]}));
     }
