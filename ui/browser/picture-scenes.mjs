@@ -2,7 +2,8 @@
 //!
 //! `show` brings a signed-in page to the moment of the picture, and returns what to crop to: one element, a list for
 //! the part of the page from its first element to its last, or nothing for the whole window. A scene can also set the
-//! window's `width` and `height`, the `scale` of the picture, and `isPublic` for a visitor who is not signed in.
+//! window's `width` and `height`, the `scale` of the picture, the `margin` above and below a list, and `isPublic` for
+//! a visitor who is not signed in. The demo's clock is shifted, so scenes take the time from `demo.now`.
 //! No scene depends on another, so that each picture can be made alone.
 import { button, nav } from './clerk.mjs';
 import { api } from './demo.mjs';
@@ -33,7 +34,7 @@ const dialog = (page) => page.getByRole('dialog').last();
 
 /** The next performance of an event of the demo's first organisation. */
 async function performance(demo, title) {
-  const upcoming = await list(demo, `/showtimes?from=${new Date().toISOString()}&limit=100`);
+  const upcoming = await list(demo, `/showtimes?from=${demo.now.toISOString()}&limit=100`);
   const found = upcoming.find((one) => one.title === title);
   if (!found) throw new Error(`the demo has no performance of ${title}`);
   return found;
@@ -142,7 +143,7 @@ export const scenes = {
   },
   today: {
     width: 1200,
-    height: 700,
+    height: 724,
     scale: 0.9,
     async show(page, demo) {
       await open(page, demo, '');
@@ -217,7 +218,7 @@ export const scenes = {
       await open(page, demo, `dates/${(await performance(demo, CONCERT)).event}`);
       await button(page, 'By weekday').click();
       for (const day of ['Thu', 'Fri', 'Sat']) await button(page, day).click();
-      const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
+      const inDays = (days) => new Date(demo.now.getTime() + days * 86_400_000).toISOString().slice(0, 10);
       await field(page, 'From').fill(inDays(90));
       await field(page, 'Until').fill(inDays(103));
       await field(page, 'Time').fill('19:30');
@@ -226,6 +227,7 @@ export const scenes = {
     },
   },
   prices: {
+    margin: 0,
     async show(page, demo) {
       await open(page, demo, `prices/${(await performance(demo, RUN)).event}`);
       await page.locator('[data-total]').first().waitFor();
@@ -234,7 +236,7 @@ export const scenes = {
   },
   'plan-editor': {
     width: 1200,
-    height: 600,
+    height: 620,
     scale: 1,
     async show(page, demo) {
       await open(page, demo, `plan/${(await performance(demo, RUN)).plan}`);
@@ -256,7 +258,7 @@ export const scenes = {
   },
   cancelling: {
     width: 800,
-    height: 722,
+    height: 712,
     scale: 1.1,
     async show(page, demo) {
       await tickPerformances(page, demo, TONIGHT, 1);
@@ -277,6 +279,7 @@ export const scenes = {
     },
   },
   subscription: {
+    margin: 0,
     async show(page, demo) {
       const { id } = (await list(demo, '/packages')).find((one) => !one.renewal_phase);
       await open(page, demo, `subscriptions/${id}`);
@@ -323,8 +326,8 @@ export const scenes = {
   takings: { ...plain('reports', 'Takings by event'), height: 670 },
   'month-end': plain('month', /^Net receipts/),
   'system-health': {
-    width: 1000,
-    scale: 1.1,
+    width: 1120,
+    scale: 1,
     async show(page, demo) {
       await open(page, demo, 'health');
       await page.locator('[data-node]').first().waitFor();
@@ -333,7 +336,7 @@ export const scenes = {
   },
   'bank-decisions': {
     async show(page, demo) {
-      const today = new Date().toISOString().slice(0, 10);
+      const today = demo.now.toISOString().slice(0, 10);
       const statement = [
         'Booking date;Amount;Payer;IBAN;Reference',
         `${today};86.00;L. Burdock;DE02100100100006820101;Tickets for the ice show`,
@@ -378,7 +381,7 @@ export const scenes = {
       }
       await button(page, 'Compare').click();
       await page.getByLabel('Stays as float').fill('150');
-      return [head(page), card(page, 'For next time')];
+      return [head(page), card(page, 'Cash count')];
     },
   },
 };
