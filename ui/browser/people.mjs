@@ -25,7 +25,7 @@ async function vouchers(demo, page) {
   await page.getByRole('button', { name: 'Create promo code' }).click();
   await page.getByText('Enter a number, for example 20.').waitFor();
   await page.getByLabel(/^Code/).fill(code.toLowerCase());
-  await page.getByLabel('Percent off').fill('12,5');
+  await page.getByLabel('Per cent off').fill('12,5');
   await page.getByLabel('Add an event').selectOption({ label: title });
   const pays = page.locator('[data-tier=all] td').last();
   await until('the example is there', async () => (await pays.textContent()) === '€78.74');

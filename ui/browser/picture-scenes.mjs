@@ -273,7 +273,7 @@ export const scenes = {
       await open(page, demo, 'vouchers');
       await nav(page, 'New promo code');
       await page.getByRole('textbox', { name: /^Code/ }).fill('SPRING20');
-      await page.getByLabel('Percent off').fill('20');
+      await page.getByLabel('Per cent off').fill('20');
       await page.getByText('With promo code').waitFor();
       return [head(page), card(page, 'Discount')];
     },

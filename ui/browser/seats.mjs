@@ -178,6 +178,15 @@ export const seats = (demo) => ({
     assert.equal(await holdInBasket(page), placed.id);
   },
 
+  'seats: a performance that is cancelled while its page is open says so instead of the basket': async () => {
+    const showtime = await performance(demo);
+    const page = await openSeats(demo, showtime);
+    await findBest(page);
+    await api(demo, 'PATCH', `/api/v1/showtimes/${showtime}`, { state: 'cancelled' });
+    await addToBasket(page);
+    await page.locator('.pick-bar').getByText('Cancelled').waitFor();
+  },
+
   'seats: a family says who is coming, pays child prices, and keeps its seats through reload and Back': async () => {
     const page = await openSeats(demo, await performance(demo), SMALL_PHONE);
     await page.getByRole('listitem').filter({ hasText: 'Child' }).getByText('€5 to €30').waitFor();

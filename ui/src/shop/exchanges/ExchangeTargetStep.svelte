@@ -51,7 +51,7 @@
       },
       counted: () => map?.recounted(),
       ownSeatChanged: () => undefined,
-      gone: () => void loading.do(load),
+      changed: () => void loading.do(load),
     },
   );
 

@@ -62,7 +62,7 @@
       },
       counted: () => map?.recounted(),
       ownSeatChanged: () => void reloadHolds(),
-      gone: () => void load(),
+      changed: () => void load(),
     },
   );
   $effect(() => {

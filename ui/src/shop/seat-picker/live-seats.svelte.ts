@@ -16,8 +16,8 @@ export type Watcher = {
   counted(): void;
   /** One of the buyer's held seats is no longer held. */
   ownSeatChanged(): void;
-  /** The performance no longer exists. */
-  gone(): void;
+  /** The performance no longer exists, or is not on sale as it was. */
+  changed(): void;
 };
 /** Seats by their index, and numbers of places by the id of their area. */
 export type Places = { seats: Set<number>; areas: Record<string, number> };
@@ -44,7 +44,7 @@ export class LiveSeats {
 
   constructor(
     private readonly showtime: string,
-    private readonly watcher: Watcher,
+    readonly watcher: Watcher,
   ) {
     this.known = new Promise((resolve) => (this.resolveKnown = resolve));
   }
@@ -67,7 +67,7 @@ export class LiveSeats {
       },
       onFrame: (frame) => this.apply(frame),
       onStatus: (status) => (this.status = status),
-      onGone: () => this.watcher.gone(),
+      onGone: () => this.watcher.changed(),
     });
     feed.start();
     // For scenarios and benchmarks.

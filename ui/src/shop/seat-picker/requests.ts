@@ -123,6 +123,14 @@ async function leaveSoldOutTypes(selection: Selection): Promise<boolean> {
   return true;
 }
 
+/** The live feed has only seats, so a refusal may be the first sign of a cancellation. */
+async function hasSaleChanged({ showtime, season }: Selection): Promise<boolean> {
+  if (season) return false;
+  const path = { showtime: showtime.id };
+  const now = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path } })).catch(() => showtime);
+  return now.sale.status !== showtime.sale.status;
+}
+
 /**
  * Puts the selection into the basket, in place of `replaced`, and goes there. With `best`, the cluster chooses seats like
  * the selected ones.
@@ -160,6 +168,7 @@ export async function addToBasket(
     problem = problemOf(error);
   }
   if (problem.reason === 'quota-exceeded' && (await leaveSoldOutTypes(selection))) return;
+  if (problem.code === 'not-on-sale' && (await hasSaleChanged(selection))) return selection.live.watcher.changed();
   if (problem.code === 'queue-required') return go(`/q/${showtime.id}`);
   const taken = problem.code === 'seats-taken' ? (problem.seats ?? []).map(({ id }) => house.ids.indexOf(id)) : [];
   // In a rush the cluster is quicker than another proposal. It can only keep the ticket types within one tier.
