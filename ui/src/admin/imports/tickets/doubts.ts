@@ -34,6 +34,6 @@ export function answered(tickets: Schemas['OldTicket'][], { lines, rest }: Doubt
   return tickets.map((ticket) => {
     const doubt = own.get(ticket.line);
     const is_new = doubt?.isNew ?? rest;
-    return is_new === undefined ? ticket : { ...ticket, is_new, same_as: is_new ? undefined : doubt?.earlier };
+    return is_new === undefined ? ticket : { ...ticket, is_new, same_as: doubt?.earlier ?? [] };
   });
 }
