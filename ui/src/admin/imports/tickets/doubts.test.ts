@@ -30,5 +30,5 @@ test('an answer for all includes lines that are not listed, and one line can sti
 });
 
 test('the answer that it is the same ticket names the ticket that was shown', () => {
-  expect(answered(TICKETS, withAnswer(NONE, BO, false))[2].same_as).toEqual(['Bo, B 1']);
+  expect(answered(TICKETS, withAnswer(NONE, BO, false))[2]?.same_as).toEqual(['Bo, B 1']);
 });
