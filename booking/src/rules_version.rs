@@ -274,3 +274,5 @@ pub const BANK_CHARSETS: u32 = 13;
 pub const WHOLE_IMPORTS: u32 = 13;
 /// A queue learns how soon admitted people hold seats, and keeps none for those who will not come.
 pub const QUEUE_TURNOUT: u32 = 13;
+/// A waitlist offers a seat that is no longer set aside to its whole line, also when somebody has only joined.
+pub const RETURNED_SET_ASIDE: u32 = 13;

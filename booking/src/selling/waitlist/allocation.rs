@@ -181,9 +181,13 @@ pub(crate) struct FreedPlaces {
 /// Schedules an allocation for the end of this command, starting at rank `from`.
 pub(crate) fn schedule(state: &mut State, cx: &mut Context, showtime: ShowtimeId, from: u64) {
     let keeps_opening = state.follows(rules_version::OPENING_ALLOCATION);
+    let returns_set_aside = state.follows(rules_version::RETURNED_SET_ASIDE);
     state.waitlists.change_list(&mut cx.journal, showtime, |list| {
         // This pass takes the place of the one that is due when sales open, so it must cover the whole line too.
-        let from = if keeps_opening && list.begins_at_ms.is_some() { 0 } else { from };
+        let is_opening = keeps_opening && list.begins_at_ms.is_some();
+        // A new pass may set fewer seats aside than the last, and those behind the party have not seen them yet.
+        let may_free_seats = returns_set_aside && list.party.is_some() && list.resume_rank.is_none();
+        let from = if is_opening || may_free_seats { 0 } else { from };
         list.resume_rank = Some(list.resume_rank.map_or(from, |next| next.min(from)));
     });
     cx.to_allocate.entry(showtime).or_default();

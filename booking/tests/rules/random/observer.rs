@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use booking::ids::{HoldId, OrderId, PlanId, ShowtimeId};
 use booking::selling::inventory::PlaceState;
-use booking::selling::orders::{Buyer, TicketPlace};
+use booking::selling::orders::{Buyer, Payment, TicketPlace};
 use booking::{Applied, Change, Command, Loader, Record, RecordKey, Rejection, Reply, Request, State};
 use seeded::Rng;
 
@@ -271,6 +271,9 @@ fn without_people(reply: &Result<Reply, Rejection>) -> Result<Reply, Rejection> 
     if let Reply::Order(order) = &mut reply {
         let order = Arc::make_mut(order);
         (order.buyer, order.account, order.customer, order.note, order.questions) = Default::default();
+        if let Payment::Online(online) = &mut order.payment {
+            *online.reference = None;
+        }
         for ticket in order.tickets.iter_mut() {
             ticket.holder = None;
         }
