@@ -335,4 +335,5 @@ reasons! {
     SaleWithoutTill => "this payment was recorded without a till, so it cannot become cash: undo it or cancel the sale, \
         and record the cash in your till",
     GiftMaybeImported => "this balance was imported before, for somebody of this name or somebody who has been erased",
+    SubscriberErased => "the subscriber's data has been erased, so the season ticket cannot be brought back",
 }

@@ -140,6 +140,9 @@ pub(crate) fn cancel(
     }
     for record in &party {
         season_tickets::set_state(state, cx, record.seat.id, SeasonTicketState::Ended);
+        if refund.is_some() && state.follows(rules_version::FOLLOWING_RIGHTS) {
+            season_tickets::note_early_end(state, cx, record.seat.id);
+        }
     }
     messages::orders::notify_buyer(state, cx, order.id, MessageKind::SubscriptionCancelled(order.id, c.season_ticket));
     Ok(())

@@ -90,6 +90,8 @@ pub struct SeasonTicket {
     pub price: Added<i64, 12>,
     /// Whether it takes the place of its customer's offer in the package. If empty, the number of seats decides.
     pub replaces_offer: Added<bool, 13>,
+    /// Present if it was cancelled at once, so that the evenings that stay are only single tickets.
+    pub has_ended_early: Added<(), 13>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -191,6 +193,7 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
                 card_generation: old.as_ref().map_or(0, |old| old.card_generation),
                 presale_orders: old.as_ref().map_or_default(|old| old.presale_orders.clone()),
                 replaces_offer: old.as_ref().map_or_default(|old| old.replaces_offer),
+                has_ended_early: old.as_ref().map_or_default(|old| old.has_ended_early),
                 since_ms: old.map_or_else(|| state.subscriber_since_ms(seat, order), |old| old.since_ms),
                 language: order.buyer.language.clone(),
                 price: Added(price),
@@ -223,8 +226,15 @@ pub(super) fn find(
 }
 
 pub(super) fn set_state(state: &mut State, cx: &mut Context, id: SeasonTicketId, new: SeasonTicketState) {
-    state.packages.season_tickets.update(&mut cx.journal, id, |record| record.state = new);
+    state.packages.season_tickets.update(&mut cx.journal, id, |record| {
+        record.state = new;
+        record.has_ended_early.take_if(|()| new != SeasonTicketState::Ended);
+    });
     rights::follow_party(state, cx, id);
+}
+
+pub(super) fn note_early_end(state: &mut State, cx: &mut Context, id: SeasonTicketId) {
+    state.packages.season_tickets.update(&mut cx.journal, id, |record| *record.has_ended_early = Some(()));
 }
 
 /// Makes a season ticket the renewal of a right that was made after it.
@@ -263,6 +273,8 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSeasonTicket) -> R
         let order = refunds::find(state, record.order, None)?;
         if !with_evenings(&order).contains(&c.id) {
             return Err(Conflict::SeasonTicketRefunded.into());
+        } else if order.is_buyer_erased() && state.follows(rules_version::FOLLOWING_RIGHTS) {
+            return Err(Conflict::SubscriberErased.into());
         } else if sharing.any(|other| state.is_claimed(other, *venue, place, &BTreeSet::new())) {
             return Err(Conflict::SeasonSeatTaken.into());
         }
@@ -321,7 +333,8 @@ impl State {
     /// Whether its holder counts as a subscriber. One who has left without giving up the remaining dates does so until
     /// the season is over.
     pub fn counts_as_subscriber(&self, record: &SeasonTicket, now_ms: u64) -> bool {
-        if record.state != SeasonTicketState::Ended || !self.follows(rules_version::FOLLOWING_RIGHTS) {
+        let may_stay = self.follows(rules_version::FOLLOWING_RIGHTS) && record.has_ended_early.is_none();
+        if record.state != SeasonTicketState::Ended || !may_stay {
             return record.state == SeasonTicketState::Active;
         }
         let Some(order) = self.order_in_memory(record.order) else { return false };

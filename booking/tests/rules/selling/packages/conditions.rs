@@ -110,6 +110,9 @@ fn an_evening_that_stays_after_a_cancellation_costs_its_single_price() {
     office.pass_on(ticket);
     assert_eq!(office.cancel_now(&order), Ok(PRICE - SINGLE[2] - FEE));
     office.by_subscriber(UndoTransfer { organization: None, ticket }).unwrap();
+    let state = &office.fixture.state;
+    let season_ticket = state.season_ticket(order.season_seats()[0].id).unwrap();
+    assert!(!state.counts_as_subscriber(season_ticket, office.fixture.now_ms), "it opens no presale");
     let invoiced: i64 = office.fixture.state.invoices_of(order.id).map(|invoice| invoice.total()).sum();
     assert_eq!([invoiced, office.report(GroupBy::Event).total.takings()], [SINGLE[2] + FEE; 2]);
 

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use booking::command::{HoldPackage, Pay, PlaceOrder, SetSeasonTicket};
+use booking::command::rejection::Conflict;
+use booking::command::{EraseCustomer, HoldPackage, Pay, PlaceOrder, SetSeasonTicket};
 use booking::finance::terminations::{Contract, Effect, Ending, TerminationState};
 use booking::ids::{MessageId, OrderId, SeasonTicketId};
 use booking::limits::DAY_MS;
@@ -228,6 +229,14 @@ fn whoever_has_paid_for_the_season_keeps_its_presale_until_it_is_over() {
     assert!(has_presale(&theatre, "ada"));
     theatre.wait(2 * DAY_MS);
     assert!(!has_presale(&theatre, "ada"));
+}
+
+#[test]
+fn an_erased_subscribers_seat_cannot_be_brought_back() {
+    let mut theatre = between_seasons(true);
+    let order = theatre.first_order("ada");
+    theatre.apply(EraseCustomer { organization: SHOP, id: order.customer.unwrap() }).unwrap();
+    assert_eq!(theatre.set_ended(order.season_seats()[0].id, false), Err(Conflict::SubscriberErased.into()));
 }
 
 #[test]
