@@ -276,3 +276,5 @@ pub const WHOLE_IMPORTS: u32 = 13;
 pub const QUEUE_TURNOUT: u32 = 13;
 /// A waitlist offers a seat that is no longer set aside to its whole line, also when somebody has only joined.
 pub const RETURNED_SET_ASIDE: u32 = 13;
+/// A mailing follows an order to its corrected address only if that address has not got it already.
+pub const CORRECTED_RECIPIENTS: u32 = 13;

@@ -43,7 +43,9 @@ pub(crate) fn follow_address(state: &mut State, cx: &mut Context, before: &Order
     };
     for message in state.messages_of_order(before.id).filter(|one| is_on_its_way(one)).cloned().collect::<Vec<_>>() {
         messages::remove(state, cx, message.id);
-        if !new.is_empty() {
+        let mailing = message.kind.mailing_item().filter(|_| state.follows(rules_version::CORRECTED_RECIPIENTS));
+        let has_it = mailing.is_some_and(|item| state.mailing_has_recipient(item.mailing, new));
+        if !new.is_empty() && !has_it {
             messages::enqueue_to(state, cx, new, message.kind.clone());
         }
     }

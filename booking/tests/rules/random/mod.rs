@@ -336,7 +336,7 @@ pub(crate) fn env_number(name: &str) -> Option<u64> {
 fn no_seat_has_two_owners_and_replicas_agree() {
     let count = env_number("BOOKING_SEEDS").unwrap_or(24);
     // In seed 66, a request is repeated after its buyer was erased.
-    let seeds = seed::seeds(count, &[31, 66]);
+    let seeds = seed::seeds(count, &[31, 66, 193]);
     let (mut total, many) = (Tally::default(), seeds.len() >= 8);
     let mut weak_seeds = Vec::new();
     for seed in seeds.clone() {

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use booking::ids::{HoldId, OrderId, PlanId, ShowtimeId};
+use booking::selling::holds::HoldState;
 use booking::selling::inventory::PlaceState;
 use booking::selling::orders::{Buyer, Payment, TicketPlace};
 use booking::{Applied, Change, Command, Loader, Record, RecordKey, Rejection, Reply, Request, State};
@@ -49,6 +50,8 @@ impl Observer {
                 Change::HoldReleased(id) | Change::HoldExpired(id) => {
                     self.owners.retain(|_, owner| *owner != Owner::Hold(*id));
                 }
+                // A late payment can end its order and take the offer back in one command, so the order has the seats.
+                Change::HoldPlaced(id) if matches!(state.hold(*id).unwrap().state, HoldState::Confirmed(_)) => {}
                 Change::HoldPlaced(id) => self.hold_placed(state, *id),
                 Change::HoldChanged(id) => self.hold_changed(state, *id, applied),
                 Change::OrderChanged(id) => self.order_changed(state, *id),
