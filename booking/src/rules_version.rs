@@ -278,3 +278,5 @@ pub const QUEUE_TURNOUT: u32 = 13;
 pub const RETURNED_SET_ASIDE: u32 = 13;
 /// A mailing follows an order to its corrected address only if that address has not got it already.
 pub const CORRECTED_RECIPIENTS: u32 = 13;
+/// The change feed has what else happens to an order in the command that renumbers its seats.
+pub const RENUMBERED_CHANGES: u32 = 13;

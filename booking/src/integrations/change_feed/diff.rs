@@ -9,6 +9,7 @@ use crate::catalogue::{Event, Showtime, ShowtimeState};
 use crate::customers::Customer;
 use crate::finance::refunds::{Refund, RefundState};
 use crate::integrations::change_feed::{ChangeEvent, Kind, Object, TicketSnapshot, personal};
+use crate::rules_version;
 use crate::selling::door::Scan;
 use crate::selling::orders::{Order, OrderState, OrderStep, Ticket};
 use crate::selling::waitlist::{Entry, EntryState};
@@ -19,6 +20,7 @@ type EventList = SmallVec<(Kind, Object), 4>;
 pub(super) fn change_events(
     before: Option<&Record>,
     after: Option<&Record>,
+    rules: u32,
 ) -> impl Iterator<Item = ChangeEvent> + use<> {
     // Extracts the values before and after for one variant of `Record`.
     macro_rules! both {
@@ -30,7 +32,7 @@ pub(super) fn change_events(
     }
     let (organization, events) = match after.or(before) {
         Some(Record::Order(latest)) if latest.exchange_order.is_none() => {
-            (latest.organization, diff_order(latest, both!(Record::Order)))
+            (latest.organization, diff_order(latest, both!(Record::Order), rules))
         }
         Some(Record::Event(latest)) => (latest.organization, diff_event(latest, both!(Record::Event))),
         Some(Record::Showtime(latest)) => (latest.organization, diff_showtime(latest, both!(Record::Showtime))),
@@ -99,16 +101,21 @@ fn diff_entry(latest: &Entry, (before, after): BeforeAndAfter<Entry>) -> EventLi
 }
 
 /// Returns the events of the order itself first, then those of its tickets and their scans, then those of its refunds.
-fn diff_order(latest: &Order, (before, after): BeforeAndAfter<Order>) -> EventList {
+fn diff_order(latest: &Order, (mut before, after): BeforeAndAfter<Order>, rules: u32) -> EventList {
     let Some(after) = after else { return [(Kind::OrderDeleted, Object::DeletedOrder(latest.id))].into() };
-    let before = before.as_deref();
     // Moving to another version of the plan only renumbers the same seats, and the feed does not expose internal seat
     // numbers.
     let is_renumbered =
         |before: &Order| before.parts.iter().zip(&after.parts).any(|(was, is)| was.places.plan != is.places.plan);
-    if before.is_some_and(is_renumbered) {
-        return EventList::new();
+    if let Some(before) = before.as_mut().filter(|before| is_renumbered(before)) {
+        if rules < rules_version::RENUMBERED_CHANGES {
+            return EventList::new();
+        }
+        for (was, is) in Arc::make_mut(before).tickets.iter_mut().zip(after.tickets.iter()) {
+            was.place = is.place;
+        }
     }
+    let before = before.as_deref();
     let mut part_events = diff_tickets(before.map_or(&[], |before| &before.tickets), &after);
     part_events.extend(diff_refunds(before.map_or(&[], |before| &before.refunds), &after));
     let placed = before.is_none().then_some(Kind::OrderPlaced);

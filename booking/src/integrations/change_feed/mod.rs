@@ -208,7 +208,7 @@ pub(crate) fn record_changes(state: &mut State, cx: &mut Context) {
     for (key, before) in replaced.into_iter().filter(|(key, _)| is_single || seen.insert(*key)) {
         let after = state.record(&key);
 
-        for change_event in diff::change_events(before.as_ref(), after.as_ref()) {
+        for change_event in diff::change_events(before.as_ref(), after.as_ref(), state.meta.rules_version) {
             add(state, cx, change_event);
         }
     }

@@ -37,7 +37,7 @@ impl Generator {
 
 #[test]
 fn no_seat_has_two_owners_when_unpaid_orders_end() {
-    let seeds = seeds(12, &[45, 71]);
+    let seeds = seeds(12, &[45, 71, 102]);
     let mut offered = 0;
     for &seed in &seeds {
         let _seed = SeedGuard(seed);
