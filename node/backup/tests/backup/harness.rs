@@ -238,7 +238,9 @@ impl Node {
         site.clock.advance(booking::limits::DAY_MS + 1_000);
         self.must(Command::Tick).await;
         let now_ms = self.cluster.state().now_ms();
-        wait_for("the day's snapshot", async || self.progress().filter(|now| now.snapshot_at_ms >= Some(now_ms))).await;
+        // After the time was set back, the status can still name a snapshot from the future.
+        let is_new = |at_ms: &u64| (now_ms..now_ms + booking::limits::DAY_MS).contains(at_ms);
+        wait_for("the day's snapshot", async || self.progress()?.snapshot_at_ms.filter(is_new)).await;
     }
 
     pub(crate) async fn stop(&self) {
