@@ -1,6 +1,7 @@
 //! A machine's clocks on simulated time. Both drift, the wall clock can jump, and the boot clock restarts after a power
 //! cut.
 
+use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 
 use raft::Clock;
@@ -47,15 +48,42 @@ impl SimClock {
     pub(crate) fn reboot(&self) {
         self.booted_ms.store(self.elapsed_ms(), Ordering::Relaxed);
     }
+
+    pub(crate) fn for_new_process(self: &Arc<Self>) -> ProcessClock {
+        ProcessClock { machine: Arc::clone(self), booted_ms: self.booted_ms.load(Ordering::Relaxed) }
+    }
 }
 
-impl Clock for SimClock {
+/// The clocks as one process sees them. Its tasks can run once more after a power cut, and must not see the boot clock
+/// go back.
+pub(crate) struct ProcessClock {
+    machine: Arc<SimClock>,
+    booted_ms: u64,
+}
+
+impl Clock for ProcessClock {
     fn wall_ms(&self) -> u64 {
-        let true_ms = u64::try_from(START_WALL_MS + self.ahead_ms.load(Ordering::Relaxed)).unwrap_or(0);
-        true_ms + self.elapsed_ms()
+        let true_ms = u64::try_from(START_WALL_MS + self.machine.ahead_ms.load(Ordering::Relaxed)).unwrap_or(0);
+        true_ms + self.machine.elapsed_ms()
     }
 
     fn boot_ms(&self) -> u64 {
-        1_000 + self.elapsed_ms().saturating_sub(self.booted_ms.load(Ordering::Relaxed))
+        1_000 + self.machine.elapsed_ms() - self.booted_ms
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn only_a_later_process_sees_the_boot_clock_restart() {
+        let machine = Arc::new(SimClock::new(0, 0));
+        let earlier = machine.for_new_process();
+        tokio::time::advance(Duration::from_secs(5)).await;
+        machine.reboot();
+        assert_eq!([earlier.boot_ms(), machine.for_new_process().boot_ms()], [6_000, 1_000]);
     }
 }

@@ -251,7 +251,7 @@ impl Machines {
             let parts = Dependencies {
                 disk: Arc::new(disk),
                 use_cache: false,
-                clock: Arc::<SimClock>::clone(&machine.clock),
+                clock: Arc::new(machine.clock.for_new_process()),
                 network: self.network.interface(i, Arc::clone(&process)),
                 executor: Arc::new(work),
             };

@@ -1,10 +1,11 @@
 //! The record of a run: a hash of all events in order, optionally their text, counters, and the violations found. Two
 //! runs from the same seed have the same trace, byte for byte.
 
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::fmt::Write as _;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, Once, PoisonError};
 
 use tokio::time::Instant;
 
@@ -13,6 +14,23 @@ const VIOLATIONS_MAX: usize = 20;
 
 /// The name of the counter for simulated time, in ms.
 pub const SIMULATED_MS_COUNTER: &str = "simulated ms";
+
+thread_local! {
+    /// The panics of this thread's run. Tokio catches those of tasks, and the run would go on without them.
+    static PANICS: RefCell<Vec<String>> = RefCell::default();
+}
+
+fn start_recording_panics() {
+    static HOOK: Once = Once::new();
+    HOOK.call_once(|| {
+        let print = std::panic::take_hook();
+        std::panic::set_hook(Box::new(move |panic| {
+            PANICS.with_borrow_mut(|panics| panics.push(format!("a task {panic}")));
+            print(panic);
+        }));
+    });
+    PANICS.take();
+}
 
 /// The trace of a run. Clones share the same state.
 #[derive(Clone)]
@@ -47,6 +65,7 @@ pub struct TraceReport {
 
 impl Trace {
     pub(crate) fn new(keep_text: bool) -> Self {
+        start_recording_panics();
         let state = TraceState { text: keep_text.then(String::new), ..TraceState::default() };
         Self { began: Instant::now(), state: Arc::new(Mutex::new(state)) }
     }
@@ -99,6 +118,9 @@ impl Trace {
     }
 
     pub(crate) fn finish(&self) -> TraceReport {
+        for panic in PANICS.take() {
+            self.violation(panic);
+        }
         self.with_state(|state| TraceReport {
             hash: state.hash.clone().finalize(),
             events: state.events,
@@ -106,5 +128,18 @@ impl Trace {
             counts: state.counts.clone(),
             violations: state.violations.clone(),
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_panic_that_is_caught_fails_the_run() {
+        let trace = Trace::new(false);
+        std::panic::catch_unwind(|| panic!("on purpose")).unwrap_err();
+        let violations = trace.finish().violations;
+        assert!(matches!(&violations[..], [only] if only.ends_with("on purpose")), "{violations:?}");
     }
 }
