@@ -221,9 +221,9 @@ export const deskEntries = (demo) => ({
     const later = await addPerformance({ starts_at: '2099-02-01T19:00:00Z', fees });
     const page = await clerk(demo, `/admin/desk/${showtime}`, owner);
     const total = page.locator('[data-total]');
-    async function expectTotal(quantity, amount) {
+    async function expectTotal(quantity, amount, estimate = amount) {
       await page.locator('[data-cell]').first().fill(quantity);
-      await shows(total, amount);
+      await shows(total, estimate);
       await page.keyboard.press('Enter');
       await focused(page, '.given input');
       await shows(total, amount);
@@ -237,7 +237,7 @@ export const deskEntries = (demo) => ({
     await page.locator('.pay details').getByRole('spinbutton').fill('0');
     await button(page, 'Add a performance').click();
     await page.locator(`[data-date=${later}] a`).click();
-    await expectTotal('1', '€225.00');
+    await expectTotal('1', '€225.00', '…');
   },
 
   'desk: added tickets are held while the clerk types, and go back the way that they were paid': async () => {

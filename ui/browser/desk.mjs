@@ -1,7 +1,7 @@
 //! The desk: selling, paying out, invoices, gift vouchers and printing. Each scenario has a date or an organization of its own.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { button, clean, clerk, focused, hold, look, nav, printed } from './clerk.mjs';
+import { button, clean, clerk, focused, hold, look, nav, printed, shows } from './clerk.mjs';
 import { api, houseOf, showtimeLike, until } from './demo.mjs';
 import { layoutFlaws } from './flaws.mjs';
 import { eventWithDates } from './programme.mjs';
@@ -113,8 +113,10 @@ export const desk = (demo) => ({
     const holdWithCode = async () => {
       await focused(page, '[data-cell]');
       await page.getByLabel('Promo code').fill('FIVE');
-      await page.locator('[data-cell]').focus();
-      await hold(page, 1);
+      await page.locator('[data-cell]').fill('1');
+      await shows(page.locator('[data-total]'), '…');
+      await page.keyboard.press('Enter');
+      await focused(page, '.given input');
     };
     await holdWithCode();
     await page.locator('.dates a:not([aria-current])').first().click();

@@ -19,6 +19,8 @@
   let { sale, onremove }: { sale: Sale; onremove: (item: SaleItem) => void } = $props();
   type Line = { text: string; amount: number };
   const show = $derived(amountIn(sale.currency));
+  /** Only the server knows what a promo code takes off, and what several dates cost together. */
+  const canEstimate = $derived(!sale.voucher.trim() && !sale.others.length);
 
   function held({ places, areas = [] }: Schemas['Hold']): Line[] {
     const tickets = new Map<string, { name: string; quantity: number; amount: number }>();
@@ -35,21 +37,19 @@
   function wanted(): Line[] {
     const tickets = atSteps(sale.offers.flatMap((offer) => offer.types.map((type, n) => ({ offer, tier: { id: offer.tier }, type, quantity: sale.counts(offer)[n] ?? 0 }))), sale.held).filter(({ quantity }) => quantity);
     const lines = tickets.map(({ offer, type, quantity }) => ({ text: `${quantity} × ${offer.name}${type.id ? `, ${type.name}` : ''}`, amount: type.further.amount * quantity }));
+    if (!canEstimate) return lines;
     const once = estimate(tickets) - sumOf(lines.map((line) => line.amount));
     const counted = sale.offers.map((offer) => ({ offer, counts: sale.counts(offer) }));
-    const waivesFees = !sale.ready && !!sale.waived?.fees;
-    const [withFees, charged] = [estimate(sale.member.charged(counted)), sale.member.charged(counted, waivesFees)];
+    const withFees = estimate(sale.member.charged(counted));
+    const charged = sale.member.charged(counted, sale.waived?.fees);
     const saving = withFees - estimate(tickets);
-    const otherFees = waivesFees ? sumOf(sale.others.flatMap(({ hold }) => hold.receipt.fees.map(({ amount }) => amount.amount))) : 0;
-    // The other performances' totals have their own free places taken off already.
-    const freePlaces = (sale.others.length ? sale.reservation?.waiver?.free_places : sale.terms.freePlaces) ?? 0;
     const dearest = charged.flatMap(({ type, quantity }) => Array<number>(quantity).fill(type.further.amount)).sort((a, b) => b - a);
-    const free = -sumOf(dearest.slice(0, Math.max(0, freePlaces)));
-    return [...lines, ...[{ text: say('fee.once'), amount: once }, { text: say('reduction.membership'), amount: saving }, { text: say('reduction.no_fees'), amount: estimate(charged) - withFees - otherFees }, { text: say('reduction.free_places'), amount: free }].filter(({ amount }) => amount)];
+    const free = -sumOf(dearest.slice(0, Math.max(0, sale.terms.freePlaces ?? 0)));
+    return [...lines, ...[{ text: say('fee.once'), amount: once }, { text: say('reduction.membership'), amount: saving }, { text: say('reduction.no_fees'), amount: estimate(charged) - withFees }, { text: say('reduction.free_places'), amount: free }].filter(({ amount }) => amount)];
   }
   const lines = $derived(sale.hold ? held(sale.hold) : wanted());
-  const sum = $derived(sumOf(sale.others.map(({ hold }) => hold.total.amount)) + (sale.hold?.total.amount ?? sumOf(lines.map((line) => line.amount))));
-  const total = $derived(sale.ready ? sale.total?.amount : sum + totalOf(sale.lines));
+  const estimated = $derived(canEstimate ? sumOf(lines.map((line) => line.amount)) + totalOf(sale.lines) : undefined);
+  const total = $derived(sale.ready ? sale.total?.amount : estimated);
   const isPartPaid = $derived(sale.ready && total !== undefined && sale.payment.parts.length > 0);
   const ordered = $derived(sale.quote?.lines?.map((line) => ({ ...line, price: line.price.amount })) ?? sale.lines);
   const receipt = $derived(sale.quote?.receipt ?? (sale.ready && sale.items.length === 1 ? sale.items[0]?.hold.receipt : undefined));
@@ -77,6 +77,7 @@
   {/if}
   {#each ordered as line, n (n)}<p data-line={line.kind}><span>{lineName(line)}</span><span class="num"><Exact text={show(line.price * line.quantity)} /></span></p>{/each}
   <p class="total" class:before={isPartPaid}><span>{word(isPartPaid ? 'desk.total.before' : 'desk.total')}</span><b class="num" data-total><Exact text={total === undefined ? '…' : show(sale.payment.way === 'free' ? 0 : total)} /></b></p>
+  {#if !sale.ready && !canEstimate}<p class="small dim">{word('desk.total.later')}</p>{/if}
   {#if isPartPaid}<p class="strong"><span>{word('desk.total.left')}</span><b class="num" data-to-take><Exact text={show(sale.payment.rest)} /></b></p>{/if}
 </div>
 

@@ -90,7 +90,7 @@
     <div>
       <h3>{word('desk.others')}</h3>
       {#each others as other, n (other)}
-        <button class="other" type="button" onclick={() => takeOther(n)}><kbd aria-hidden="true">+{n + 1}</kbd><span><strong><Exact text={named(other.seats)} /></strong> <span class="dim small">{other.offer.name}</span></span><span class="push num"><Exact text={money({ amount: estimate(sale.member.charged([other])), currency: sale.currency })} /></span></button>
+        <button class="other" type="button" onclick={() => takeOther(n)}><kbd aria-hidden="true">+{n + 1}</kbd><span><strong><Exact text={named(other.seats)} /></strong> <span class="dim small">{other.offer.name}</span></span>{#if !sale.voucher.trim()}<span class="push num"><Exact text={money({ amount: estimate(sale.member.charged([other])), currency: sale.currency })} /></span>{/if}</button>
       {/each}
     </div>
   {/if}
