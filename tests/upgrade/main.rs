@@ -3,10 +3,12 @@
 //!
 //! The test in this file adds leader changes, crashes and snapshots. It compares the data in `records` on all nodes,
 //! using the mock in `stripe`. `no_request_fails` follows the upgrade manual, behind a proxy and with `visitors`.
-//! `archived_orders` moves the clocks, so it has a cluster without buyers.
+//! `archived_orders` moves the clocks, so it has a cluster without buyers. `one_node` starts from a crash and
+//! from an import.
 
 mod archived_orders;
 mod no_request_fails;
+mod one_node;
 mod records;
 mod stripe;
 mod visitors;
