@@ -13,8 +13,8 @@ use super::{Architecture, entries, output};
 use crate::step;
 
 /// The npm packages whose code ships in the web UI. The others only build and test it.
-const UI_PACKAGES: [&str; 8] =
-    ["altcha-lib", "clsx", "esm-env", "fflate", "openapi-fetch", "papaparse", "svelte", "zxing-wasm"];
+const UI_PACKAGES: [&str; 7] =
+    ["altcha-lib", "esm-env", "fflate", "openapi-fetch", "papaparse", "svelte", "zxing-wasm"];
 /// Those whose code ships in the manual's site.
 const MANUAL_PACKAGES: [&str; 9] = [
     "@vueuse/core",
@@ -146,6 +146,14 @@ fn licence_files(folder: &Path) -> Result<Vec<PathBuf>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn every_listed_package_is_installed_with_the_ui() {
+        let lock = fs::read_to_string(step::root().join("ui/package-lock.json")).unwrap();
+        for name in UI_PACKAGES.into_iter().chain(MANUAL_PACKAGES) {
+            assert!(lock.contains(&format!("\"node_modules/{name}\"")), "{name}");
+        }
+    }
 
     #[test]
     fn every_package_that_the_ui_imports_is_listed() {
