@@ -232,6 +232,12 @@ export const organiser = (demo) => ({
     await page.reload();
     await button(page, 'Next 20 tickets').click();
     assert.match(await adult.inputValue(), /^35/);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await button(page, 'Add a ticket type').click();
+    assert.equal(await button(page, 'Regular price').getAttribute('aria-pressed'), 'true');
+    await page.getByLabel('Desk only: Reduced').check();
+    const label = await page.getByRole('rowheader', { name: 'Desk only' }).boundingBox();
+    assert.ok(label.x >= 0, 'the row keeps its name in view');
     assert.deepEqual(page.complaints, []);
   },
 

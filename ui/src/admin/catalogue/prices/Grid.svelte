@@ -28,6 +28,8 @@
     const names = sheet.columns.map((column) => column.name);
     const next = KINDS.map((key) => word(key)).find((name) => !names.includes(name)) ?? word('prices.type.more');
     sheet = widened(sheet, word('prices.type.full'), next);
+    // A new type needs its regular price first.
+    shown = 0;
   };
   const narrow = (id: string) => (sheet.columns = sheet.columns.filter((column) => column.id !== id));
   const grow = () => {
@@ -138,4 +140,10 @@
   .name .input { inline-size: auto; text-align: end; font-weight: 550; }
   .drop { border: 0; background: none; color: var(--ink-2); min-inline-size: 1.5rem; min-block-size: 1.5rem; cursor: pointer; }
   .drop:hover { color: var(--bad); }
+  /* On a phone, the rows keep their names while the ticket types scroll. */
+  @media (width <= 40em) {
+    .table-scroll { scroll-padding-inline-start: 8rem; }
+    tr > :nth-child(2) { position: sticky; inset-inline-start: 0; z-index: 1; background: var(--card); }
+    tr[aria-current] > :nth-child(2) { background: var(--accent-soft); }
+  }
 </style>

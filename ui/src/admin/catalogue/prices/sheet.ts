@@ -21,7 +21,7 @@ export type Step = { until: string; tickets: string };
 export type Sheet = { currency: string; columns: Column[]; groups: Group[]; early: Step[]; fees: FeeRow[]; taxes: TaxRow[] };
 
 /** Something that is wrong or missing: `at` names the field, and `phase` the price that shows it. */
-export type Fault = { at: string; phase?: number; what: 'tickets' | 'step' | 'amount' | 'rate' | 'name' | 'twice' | 'mixed' | 'kind' | 'vat' | 'none' | 'until' | 'end' | 'quota' | 'unlimited'; name: string };
+export type Fault = { at: string; phase?: number; what: 'tickets' | 'step' | 'usual' | 'amount' | 'rate' | 'name' | 'twice' | 'mixed' | 'kind' | 'vat' | 'none' | 'until' | 'end' | 'quota' | 'unlimited'; name: string };
 
 /** The column of a price group with one kind of ticket. */
 export const ONLY = '';
@@ -114,6 +114,8 @@ export function faults(sheet: Sheet): Fault[] {
   for (const group of sheet.groups) {
     for (const column of sheet.columns) group.cells[column.id]?.forEach((text, phase) => amount(`${group.id}/${column.id}/${phase}`, text, group.name, phase));
     for (const column of sheet.columns) {
+      const [usual, ...early] = group.cells[column.id] ?? [];
+      if (!usual?.trim() && early.some((text) => text?.trim())) found.push({ at: `${group.id}/${column.id}/0`, phase: 0, what: 'usual', name: [group.name, column.name].filter(Boolean).join(', ') });
       const prices = (group.cells[column.id] ?? []).map((text) => amountOf(text, sheet.currency));
       prices.forEach((price, phase) => {
         if (price === undefined || !sheet.early[phase - 1]?.tickets) return;

@@ -91,3 +91,10 @@ test('a type that is no longer for the desk is public again', () => {
   Object.assign(sheet.columns[1] ?? {}, { desk: false });
   expect(pricesOf(sheet).price_tiers[0]?.ticket_types?.[1]).toEqual({ id: 'gate', name: 'Gate', price, hidden: false });
 });
+
+test('an early price without a regular one is pointed out, because its ticket type would be lost', () => {
+  const sheet = sheetOf({ price_tiers: tiers }, ['A']);
+  sheet.early = [{ until: '', tickets: '100' }];
+  Object.assign(sheet.groups[0]?.cells ?? {}, { guest: ['', '25'] });
+  expect(faults(sheet)).toEqual([{ at: 'A/guest/0', phase: 0, what: 'usual', name: 'A, Guest' }]);
+});
