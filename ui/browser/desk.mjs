@@ -110,9 +110,9 @@ export const desk = (demo) => ({
 
     // So does the tab of another date. An amount off the order counts once, and the bill says so.
     await api(house, 'POST', '/api/v1/vouchers', { code: 'FIVE', discount: { amount: { amount: 500, currency: 'EUR' }, per: 'order' } });
+    await focused(page, '[data-cell]');
+    await page.getByLabel('Promo code').fill('FIVE');
     const holdWithCode = async () => {
-      await focused(page, '[data-cell]');
-      await page.getByLabel('Promo code').fill('FIVE');
       await page.locator('[data-cell]').fill('1');
       await shows(page.locator('[data-total]'), '…');
       await page.keyboard.press('Enter');
@@ -122,6 +122,8 @@ export const desk = (demo) => ({
     await page.locator('.dates a:not([aria-current])').first().click();
     await button(page, 'As well: add to this sale').click();
     await page.locator(`[data-item=${dates[0]}]`).waitFor();
+    await focused(page, '[data-cell]');
+    assert.equal(await page.getByLabel('Promo code').inputValue(), 'FIVE');
     await holdWithCode();
     for (const line of [/FIVE counts only once per order\s*€5.00/, /Order fees charged only once\s*.€2.00/, /To pay\s*€17.00/]) await page.getByText(line).waitFor();
   },

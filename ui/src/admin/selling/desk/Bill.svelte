@@ -77,7 +77,7 @@
   {/if}
   {#each ordered as line, n (n)}<p data-line={line.kind}><span>{lineName(line)}</span><span class="num"><Exact text={show(line.price * line.quantity)} /></span></p>{/each}
   <p class="total" class:before={isPartPaid}><span>{word(isPartPaid ? 'desk.total.before' : 'desk.total')}</span><b class="num" data-total><Exact text={total === undefined ? '…' : show(sale.payment.way === 'free' ? 0 : total)} /></b></p>
-  {#if !sale.ready && !canEstimate}<p class="small dim">{word('desk.total.later')}</p>{/if}
+  {#if sale.tickets && !sale.ready && !canEstimate}<p class="small dim">{word('desk.total.later')}</p>{/if}
   {#if isPartPaid}<p class="strong"><span>{word('desk.total.left')}</span><b class="num" data-to-take><Exact text={show(sale.payment.rest)} /></b></p>{/if}
 </div>
 

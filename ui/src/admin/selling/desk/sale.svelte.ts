@@ -84,6 +84,9 @@ export class Sale extends Choice {
         [this.allowed, this.block] = [kept.overrides, kept.block];
         if (kept.isRenewal) this.renewal = kept.hold.id;
         this.#load(kept.hold, kept.reservation);
+      } else if (!desk.subscription) {
+        // Each hold has its own code, but the customer has named theirs for the whole sale.
+        this.voucher = this.others.findLast(({ hold, reservation }) => hold.voucher && !reservation)?.hold.voucher ?? '';
       }
       if (saleItems().length) Object.assign(this.payment, wholeSale.payment);
       const clock = setInterval(() => this.#tick(), TICK_MS);
