@@ -125,7 +125,14 @@ fn problem() -> Value {
             }),
         ),
         (&["errors"], json!({ "type": "array", "items": error })),
-        (&["missing"], list_of("Gap")),
+        (
+            &["missing"],
+            json!({
+                "type": "array",
+                "description": "The gaps of an event, or the names of the fields that an invoice lacks.",
+                "items": { "oneOf": [{ "$ref": "#/components/schemas/Gap" }, text()] },
+            }),
+        ),
         (&["unusual"], json!({ "type": "array", "items": text() })),
         (&["ticket"], json!({ "type": ["integer", "null"] })),
         (&["least"], json!({ "$ref": "#/components/schemas/Money" })),

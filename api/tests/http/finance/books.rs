@@ -193,6 +193,9 @@ async fn a_reservation_is_found_by_name_and_collected_with_a_gift_voucher_and_an
     let path = format!("/orders/{}", id(&order));
     let mut settings = get(&node, "/invoice-settings").await;
     settings["seller"] = json!({ "name": "House Ltd", "address": "Ring 1", "tax_id": "ATU12345678" });
+    node.staff("PUT", "/api/v1/invoice-settings", &settings).await.expect(200);
+    let refused = post(&node, &format!("{path}/invoices"), json!({ "buyer": { "name": "School" } })).await;
+    assert_eq!(refused.problem(409, "conflict")["missing"], json!(["exemption_reason"]));
     settings["exemption_reason"] = json!("Exempt");
     node.staff("PUT", "/api/v1/invoice-settings", &settings).await.expect(200);
     let invoice = post(&node, &format!("{path}/invoices"), json!({ "buyer": { "name": "School" } })).await.expect(201);

@@ -13863,7 +13863,8 @@ export interface components {
             line?: number;
             lost?: components["schemas"]["NamedPlace"][];
             max?: number;
-            missing?: components["schemas"]["Gap"][];
+            /** @description The gaps of an event, or the names of the fields that an invoice lacks. */
+            missing?: (components["schemas"]["Gap"] | string)[];
             organization?: string;
             page?: string;
             pointer?: string;
