@@ -37,6 +37,9 @@ use crate::json::time::Time;
 use crate::selling::exchanges::rule::ExchangeRuleJson;
 use view::{PackageJson, view};
 
+/// The rules that brought passes. During an upgrade to them, a package that was not asked to be one must still be made.
+const PASSES_SINCE: u32 = 13;
+
 #[derive(Debug, Clone, Copy, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = PackageState)]
@@ -172,7 +175,7 @@ impl PackageBody {
             is_continuing: self.continuing,
             presales: PresaleJson::parse(&self.presales)?,
         };
-        let is_pass = self.pass.unwrap_or_else(|| details.can_be_pass(state));
+        let is_pass = self.pass.unwrap_or_else(|| state.follows(PASSES_SINCE) && details.can_be_pass(state));
         *details.is_pass = is_pass.then_some(());
         details.allows_resale = self.resale.unwrap_or(!is_pass);
         Ok(details)
