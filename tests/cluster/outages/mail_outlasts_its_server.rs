@@ -115,7 +115,9 @@ async fn a_server_that_defers_what_comes_too_fast_gets_every_email_once() {
     shop.sell("buyer", 12).await;
     shop.expect_sent(12).await;
     let deferred = shop.server.state().refused;
-    assert!((1..12).contains(&deferred), "{deferred} deferrals");
+    // A slow server can have all waiting e-mails under way at once. It accepts two of them after each rest.
+    let most = 10 + 8 + 6 + 4 + 2;
+    assert!((1..=most).contains(&deferred), "{deferred} deferrals");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
