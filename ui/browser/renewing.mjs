@@ -196,7 +196,12 @@ export const renewing = (demo) => ({
     await button(cem, 'Yes, cancel my subscription').click();
     await state(cem, 'ended');
     const successor = { details: { ...details, name: 'Dora Weiss' }, place: 'Stalls C 5' };
-    await call('POST', `/packages/${next.id}/subscriber-imports`, { subscribers: [successor] });
+    // The seat goes while the answer is on its way, because a page that has refreshed no longer offers the button.
+    const giveSeatAway = async (route) => {
+      await call('POST', `/packages/${next.id}/subscriber-imports`, { subscribers: [successor] });
+      await route.continue();
+    };
+    await cem.route('**/answer', giveSeatAway, { times: 1 });
     await button(cem, 'Change my answer').click();
     await cem.getByText('Sorry, your seats have gone to someone else').waitFor();
     assert.equal(await button(cem, 'Change my answer').count(), 0);
