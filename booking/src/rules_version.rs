@@ -280,3 +280,5 @@ pub const RETURNED_SET_ASIDE: u32 = 13;
 pub const CORRECTED_RECIPIENTS: u32 = 13;
 /// The change feed has what else happens to an order in the command that renumbers its seats.
 pub const RENUMBERED_CHANGES: u32 = 13;
+/// A package can be a pass.
+pub const PASSES: u32 = 13;

@@ -16,10 +16,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::extract::State as AxumState;
-use booking::State;
 use booking::command::{CreatePackage, DeletePackage, UpdatePackage};
 use booking::ids::{EventId, OrganizationId, PackageId, ShowtimeId};
 use booking::selling::packages::{Package, PackageDetails, PackagePrice, PackageState};
+use booking::{State, rules_version};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -36,9 +36,6 @@ use crate::json::presales::PresaleJson;
 use crate::json::time::Time;
 use crate::selling::exchanges::rule::ExchangeRuleJson;
 use view::{PackageJson, view};
-
-/// The rules that brought passes. During an upgrade to them, a package that was not asked to be one must still be made.
-const PASSES_SINCE: u32 = 13;
 
 #[derive(Debug, Clone, Copy, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -175,7 +172,8 @@ impl PackageBody {
             is_continuing: self.continuing,
             presales: PresaleJson::parse(&self.presales)?,
         };
-        let is_pass = self.pass.unwrap_or_else(|| state.follows(PASSES_SINCE) && details.can_be_pass(state));
+        // During an upgrade, a package that was not asked to be a pass must still be made.
+        let is_pass = self.pass.unwrap_or_else(|| state.follows(rules_version::PASSES) && details.can_be_pass(state));
         *details.is_pass = is_pass.then_some(());
         details.allows_resale = self.resale.unwrap_or(!is_pass);
         Ok(details)
