@@ -168,7 +168,6 @@ async function ignoreDonations(page) {
   await reading.check();
   await importAsReceived(page, 'Import 52 credits');
   await page.getByText('The newest 50 credits').waitFor();
-  await page.locator('tr[data-credit]', { hasText: 'Dvořák' }).waitFor();
   await page.getByLabel('Choose files').setInputFiles(file);
   await page.getByText('Read as “Central European”').waitFor();
   await button(page, 'Change character set').click();
@@ -176,6 +175,8 @@ async function ignoreDonations(page) {
   await page.locator('[data-preview] th', { hasText: 'Dvoøák' }).waitFor();
   await button(page.locator('[data-preview]'), 'Cancel').click();
   await page.getByLabel('Payer, reference or amount').fill('appeal');
+  // The credits of one day are in no particular order, so this one need not have been among the first 50.
+  await page.locator('tr[data-credit]', { hasText: 'Dvořák' }).waitFor();
   await button(page, 'Select 52 without an order').click();
   await page.getByLabel('Select: Patron 0 ').uncheck();
   await button(page, 'Ignore selected').click();
