@@ -7,8 +7,8 @@ export const PHONE = { viewport: { width: 390, height: 780 }, hasTouch: true, co
 export const DESK = { viewport: { width: 1280, height: 860 }, colorScheme: 'light', locale: 'en-GB', timezoneId: 'Europe/Vienna' };
 
 const flags = ['--no-sandbox', '--disable-dev-shm-usage'];
-/** Pages in scenarios live too briefly for the optimising compilers to pay off. Not for benchmarks. */
-export const saveProcessorTime = () => flags.push('--js-flags=--max-opt=1', '--disable-gpu');
+/** Pages in scenarios live too briefly for optimising compilers, helper threads and spare processes to pay off. Not for benchmarks. */
+export const saveProcessorTime = () => flags.push('--js-flags=--max-opt=1 --single-threaded --min-semi-space-size=16', '--disable-gpu', '--in-process-gpu', '--renderer-process-limit=1');
 const launch = (...more) => chromium.launch({ executablePath: process.env.CHROMIUM ?? ['/usr/bin/chromium', '/usr/bin/chromium-headless-shell'].find(existsSync), args: [...flags, ...more] });
 let browser;
 export const open = async () => (browser = browser?.isConnected() ? browser : await launch());

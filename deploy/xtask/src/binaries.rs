@@ -108,11 +108,16 @@ pub(crate) struct Built {
     /// The executable for each test target's source.
     tests: BTreeMap<PathBuf, PathBuf>,
     programs: BTreeSet<String>,
+}
+
+/// One lane builds at a time. It is apart from [`Built`], so that the others can run what has been built meanwhile.
+#[derive(Default)]
+pub(crate) struct Compiler {
     /// Keeps every later step from compiling up to the same error again.
     has_failed: bool,
 }
 
-impl Built {
+impl Compiler {
     fn compile(&mut self, lane: &Lane<'_>, name: &str, cargo: &mut Command, embeds_ui: bool) -> Result<()> {
         ensure!(!self.has_failed, "it was not run, because the build had failed");
         self.has_failed = true;
@@ -140,24 +145,27 @@ pub(crate) fn workspace_cargo(command: &str) -> Command {
 
 /// Builds a program such as `usher`, and returns its path.
 pub(crate) fn build_program(lane: &Lane<'_>, name: &str) -> Result<PathBuf> {
-    let mut built = lane.built();
-    if !built.programs.contains(name) {
-        built.compile(
+    if !lane.built().programs.contains(name) {
+        lane.compiler().compile(
             lane,
             &format!("build {name}"),
             workspace_cargo("build").args(["--bin", name]),
             name == "usher",
         )?;
-        built.programs.insert(name.to_owned());
+        lane.built().programs.insert(name.to_owned());
     }
     Ok(step::target().join("debug").join(name))
 }
 
 /// Builds the targets that this run has not built yet, with these further arguments for cargo.
 pub(crate) fn build_tests(lane: &Lane<'_>, targets: &[&TestTarget], args: &[&str]) -> Result<()> {
-    let mut built = lane.built();
+    let is_built = |target: &TestTarget| lane.built().tests.contains_key(&target.source);
+    if targets.iter().all(|target| is_built(target)) {
+        return Ok(());
+    }
+    let mut compiler = lane.compiler();
     let (mut named, mut packages, mut embeds_ui) = (Vec::new(), Vec::new(), false);
-    for target in targets.iter().filter(|target| !built.tests.contains_key(&target.source)) {
+    for target in targets.iter().filter(|target| !is_built(target)) {
         embeds_ui |= ["api", "node", "pages"].contains(&target.package.as_str());
         match target.kind {
             TargetKind::Lib => packages.extend(["--package", &target.package]),
@@ -174,9 +182,10 @@ pub(crate) fn build_tests(lane: &Lane<'_>, targets: &[&TestTarget], args: &[&str
         cargo.args(["test", "--no-run"]).args(scope).args(&selection).args(args);
         let mut list = step::cargo();
         list.args(cargo.get_args()).args(["--quiet", "--message-format", "json"]);
-        built.compile(lane, name, cargo.arg("--timings"), embeds_ui)?;
+        compiler.compile(lane, name, cargo.arg("--timings"), embeds_ui)?;
         // Nothing is left to build, so cargo lists the executables immediately.
-        built.tests.extend(step::stdout_of(&mut list)?.lines().filter_map(parse_artifact));
+        let artifacts = step::stdout_of(&mut list)?;
+        lane.built().tests.extend(artifacts.lines().filter_map(parse_artifact));
     }
     Ok(())
 }

@@ -1,4 +1,5 @@
 //! `cargo xtask demo`: builds the web UI and the binary while showing progress, then executes `usher demo`.
+//! `cargo xtask build` stops before that.
 
 use std::os::unix::process::CommandExt;
 use std::process::Command;
@@ -11,16 +12,21 @@ use crate::{binaries, step};
 /// The oldest version of Node that builds the UI.
 const NODE_MIN: u32 = 26;
 
-/// Builds `usher` and replaces this process with `usher demo`, so that Ctrl-C reaches only the demo.
-pub(crate) fn run(args: &[String]) -> Result<()> {
+/// Builds the UI and `usher`.
+pub(crate) fn build() -> Result<()> {
     let missing = missing_tools(|program| step::stdout_of(Command::new(program).arg("--version")).ok());
     ensure!(missing.is_empty(), "Usher cannot be built without:\n  {}", missing.join("\n  "));
+    // The tests use the same build. The packages' profile would take three times as long.
+    binaries::build_program(&Run::new().lane(LaneKind::Progress), "usher").map(drop)
+}
+
+/// Builds `usher` and replaces this process with `usher demo`, so that Ctrl-C reaches only the demo.
+pub(crate) fn run(args: &[String]) -> Result<()> {
     let binary = binaries::usher();
     if !binary.exists() {
         println!("The first start builds everything, in up to half an hour on two cores. Later starts take seconds.");
     }
-    // The tests use the same build. The packages' profile would take three times as long.
-    binaries::build_program(&Run::new().lane(LaneKind::Progress), "usher")?;
+    build()?;
     let error = Command::new(&binary).arg("demo").args(args).exec();
     bail!("cannot start {}: {error}", binary.display())
 }

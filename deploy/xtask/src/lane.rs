@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, anyhow, bail};
 
-use crate::binaries::Built;
+use crate::binaries::{Built, Compiler};
 use crate::outcome::{self, Failure};
 use crate::progress::{self, Progress};
 use crate::step;
@@ -41,6 +41,7 @@ pub(crate) struct Run {
     timings: Mutex<Vec<StepTiming>>,
     failures: Mutex<Vec<Failure>>,
     built: Mutex<Built>,
+    compiler: Mutex<Compiler>,
     demo_template: Mutex<Option<Template>>,
 }
 
@@ -51,6 +52,7 @@ impl Run {
             timings: Mutex::default(),
             failures: Mutex::default(),
             built: Mutex::default(),
+            compiler: Mutex::default(),
             demo_template: Mutex::default(),
         }
     }
@@ -156,6 +158,10 @@ impl<'a> Lane<'a> {
 
     pub(crate) fn built(&self) -> MutexGuard<'_, Built> {
         self.shared.built.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn compiler(&self) -> MutexGuard<'_, Compiler> {
+        self.shared.compiler.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -42,6 +42,7 @@ use std::process::ExitCode;
 
 const USAGE: &str = "\
 cargo xtask demo [ARGS…]   build the UI and `usher`, and start a local cluster with demo content; ARGS go to `usher demo`
+cargo xtask build          only build them
 cargo xtask test [STEP…]   all but the nightly checks, or: fmt deny python workflows lint ui tidy http unit raft
                            cluster pods browser engines schema clients clippy types rules corpus simulation
                            (docs/internals/testing.md says what each one checks)
@@ -67,6 +68,7 @@ fn main() -> ExitCode {
     let rest = args.get(1..).unwrap_or_default();
     let result = match args.first().map(String::as_str) {
         Some("demo") => demo::run(rest),
+        Some("build") if rest.is_empty() => demo::build(),
         Some("test") if rest.iter().any(|arg| arg.starts_with("--changed")) => changed::test(rest),
         Some("test") => suite::test(rest),
         Some("nightly") => nightly::run(rest),

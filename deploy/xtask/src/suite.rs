@@ -42,16 +42,17 @@ const QUICK: &[Step] = &[
     ("deny", Sources(lints::deny)),
     ("python", Sources(lints::python)),
     ("workflows", Sources(lints::workflows)),
-    ("lint", Sources(ui::lint)),
     ("ui", Sources(ui::check)),
 ];
 /// The rounds run one after the other, each with two lanes in parallel, because these steps spend half of their time
 /// waiting for timers and the network. Only one lane of a round may use the demo, whose copies share their ports.
 ///
 /// The cluster tests measure how long sales are interrupted, so they tolerate only the steps of [`CPU_BOUND`] beside
-/// them. They come first, while there are enough of those to fill the time.
+/// them. They come first, while there are enough of those to fill the time. The last round is the only one that needs
+/// the other test programs, which are built meanwhile.
 const ROUNDS: [[&[Step]; 2]; 3] = [
     [&[("cluster", Tests(&[CLUSTER])), ("pods", Usher(clients::pods))], &[]],
+    [&[("browser", FilteredUsher(ui::run_scenarios)), ("engines", Usher(ui::buy_in_other_engines))], &[]],
     [
         &[
             ("tidy", Tests(&["tidy"])),
@@ -61,12 +62,13 @@ const ROUNDS: [[&[Step]; 2]; 3] = [
         ],
         &[("schema", Usher(schema::check)), ("clients", FilteredUsher(clients::check))],
     ],
-    [&[("browser", FilteredUsher(ui::run_scenarios)), ("engines", Usher(ui::buy_in_other_engines))], &[]],
 ];
-/// CPU-bound steps that do not depend on real time, and use the CPU time that the rounds leave idle. The step that
+/// CPU-bound steps that do not depend on real time, and use the CPU time that the rounds leave idle. Those without test
+/// programs come first, because linking keeps the disk busy, which would disturb the cluster tests. The step that
 /// keeps all cores busy until it ends comes last.
 const CPU_BOUND: &[Step] = &[
     ("clippy", Sources(lints::clippy)),
+    ("lint", Sources(ui::lint)),
     ("types", Sources(ui::check_types)),
     ("rules", Tests(&["rules", "loopholes"])),
     ("corpus", Tests(&["replay"])),
@@ -199,9 +201,19 @@ impl<'a> Suite<'a> {
         }
     }
 
+    /// The test programs that are built before any step runs. A run with the cluster tests is long and often waits, so
+    /// it builds the others in that idle time.
+    fn first_targets(&self) -> Vec<&TestTarget> {
+        let mut targets = self.planned_targets();
+        if targets.iter().any(|target| target.name == CLUSTER) {
+            targets.retain(|target| target.name == CLUSTER);
+        }
+        targets
+    }
+
     fn build(&self) -> Result<()> {
-        let (lane, targets) = (self.run.foreground(), self.planned_targets());
-        binaries::build_tests(&lane, &targets, self.build_args())?;
+        let lane = self.run.foreground();
+        binaries::build_tests(&lane, &self.first_targets(), self.build_args())?;
         let mut planned = steps().filter(|(step, _)| self.plan.filters(step).is_some());
         if planned.any(|(_, action)| matches!(action, Usher(_) | FilteredUsher(_) | Tests([CLUSTER]))) {
             binaries::build_program(&lane, "usher")?;
@@ -224,6 +236,9 @@ impl<'a> Suite<'a> {
     }
 
     fn run_tests(&self, lane: &Lane<'_>, targets: &[&TestTarget], filters: &[&str]) -> Result<()> {
+        if targets.iter().any(|target| target.name != CLUSTER) {
+            binaries::build_tests(&self.run.lane(LaneKind::Idle), &self.planned_targets(), self.build_args())?;
+        }
         let mut has_match = false;
         for target in targets {
             let mut list = binaries::test_command(lane, target)?;
@@ -256,6 +271,16 @@ mod tests {
         assert_eq!(built_for(&[("rules", "voucher"), ("fmt", "")]), ["tests rules of booking"]);
         assert_eq!(built_for(&[("api", "voucher"), ("storage", "voucher")]), ["tests http of api"]);
         assert!(built_for(&[("browser", "basket")]).is_empty());
+    }
+
+    #[test]
+    fn the_cluster_tests_wait_for_no_other_test_program() {
+        let built_first = |entries: &[(&str, &str)]| -> Vec<String> {
+            let plan = entries.iter().copied().collect();
+            Suite::new(&plan, Filters::Guessed).unwrap().first_targets().into_iter().map(TestTarget::title).collect()
+        };
+        assert_eq!(built_first(&[("cluster", ""), ("http", "")]), ["tests processes of tests"]);
+        assert_eq!(built_first(&[("browser", ""), ("http", "")]), ["tests http of api"]);
     }
 
     #[test]
