@@ -8,7 +8,7 @@
 //! The compiler reports a handler without a row as unused. A row with a missing handler or column does not compile.
 
 use axum::handler::Handler as _;
-use utoipa::OpenApi;
+use utoipa::{OpenApi, Path as _};
 
 use crate::http::metrics::Class;
 use crate::http::permissions::Access::{Public, Secret, SignedIn, Token};
@@ -17,6 +17,12 @@ use crate::http::permissions::{
     MEMBERS, ORDERS, READ_CATALOGUE, READ_MESSAGES, READ_MONEY, READ_PAYMENTS, READ_SCANS, RETRY_MESSAGE, SCAN, SELL,
 };
 use crate::http::router::{Flag, Row};
+
+/// The type that utoipa makes of a handler's attribute, from the segments of the handler's path.
+macro_rules! attribute {
+    ([$($module:ident)*] $handler:ident) => { pastey::paste!(crate::$($module::)*[<__path_ $handler>]) };
+    ([$($module:ident)*] $next:ident $($rest:ident)+) => { attribute!([$($module)* $next] $($rest)+) };
+}
 
 macro_rules! rows {
     ($($($handler:ident)::+ $access:ident $class:ident $($flag:ident)*,)*) => {
@@ -27,6 +33,9 @@ macro_rules! rows {
             struct Alone;
             Row {
                 openapi: Alone::openapi,
+                methods: <attribute!([] $($handler)+)>::methods,
+                path: <attribute!([] $($handler)+)>::path,
+                operation: <attribute!([] $($handler)+)>::operation,
                 access: $access,
                 class: Class::$class,
                 flags: &[$(Flag::$flag),*],

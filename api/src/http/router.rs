@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use axum::http::{HeaderMap, Method};
 use percent_encoding::percent_decode_str;
-use utoipa::openapi::path::{Operation, PathItem};
+use utoipa::openapi::path::{HttpMethod, Operation};
 use utoipa::openapi::{OpenApi as Document, RefOr, Response};
 
 use crate::http::dispatch::Handler;
@@ -17,7 +17,11 @@ use crate::routes::ROWS;
 
 /// One row of the route table.
 pub(crate) struct Row {
+    /// It builds every schema that the handler uses, which is too slow for a node's start.
     pub(crate) openapi: fn() -> Document,
+    pub(crate) methods: fn() -> Vec<HttpMethod>,
+    pub(crate) path: fn() -> String,
+    pub(crate) operation: fn() -> Operation,
     pub(crate) access: Access,
     pub(crate) class: Class,
     pub(crate) flags: &'static [Flag],
@@ -76,9 +80,8 @@ pub fn parameters(request_path: &str) -> Option<Vec<Cow<'_, str>>> {
 
 impl Route {
     fn from_row(row: &'static Row) -> Option<Self> {
-        let (path, item) = (row.openapi)().paths.paths.into_iter().next()?;
-        let (method, operation) = operation(item)?;
-        Some(Self { row, method, path, media_types: media_types(operation) })
+        let method = (row.methods)().iter().find_map(method)?;
+        Some(Self { row, method, path: (row.path)(), media_types: media_types((row.operation)()) })
     }
 
     pub(crate) fn handler(&self) -> Handler {
@@ -100,10 +103,15 @@ impl Route {
     }
 }
 
-fn operation(item: PathItem) -> Option<(Method, Operation)> {
-    let PathItem { get, post, put, patch, delete, .. } = item;
-    let methods = [Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE];
-    methods.into_iter().zip([get, post, put, patch, delete]).find_map(|(method, operation)| Some((method, operation?)))
+fn method(described: &HttpMethod) -> Option<Method> {
+    match described {
+        HttpMethod::Get => Some(Method::GET),
+        HttpMethod::Post => Some(Method::POST),
+        HttpMethod::Put => Some(Method::PUT),
+        HttpMethod::Patch => Some(Method::PATCH),
+        HttpMethod::Delete => Some(Method::DELETE),
+        HttpMethod::Options | HttpMethod::Head | HttpMethod::Trace => None,
+    }
 }
 
 /// Calculates [`Route::media_types`]. A non-empty list always includes JSON, because a client that accepts JSON can at
