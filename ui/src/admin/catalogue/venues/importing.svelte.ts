@@ -108,6 +108,11 @@ export class Importing {
         this.refused = word(`venues.file.${(error as NotASheet).why ?? 'other'}`);
         return;
       }
+      if (this.sheets.some(({ isCut }) => isCut)) {
+        this.sheets = [];
+        this.refused = word('venues.file.cut');
+        return;
+      }
       const whole = ({ lines }: Sheet) => !missing(new Set(columnsOf(lines.find(({ line }) => line === headerOf(lines))?.cells ?? [], stored<Remembered>(CHOSEN, {})))).length;
       const table = this.sheets.findIndex(whole);
       this.choose(Math.max(0, table < 0 ? this.sheets.findIndex(({ lines }) => isNamed(lines) || isDrawn(lines)) : table));

@@ -23,7 +23,9 @@ export const TICKETS: Format = {
     const isJson = /^\s*[{[]\s*["{[]|\{\s*"event"\s*:/.test(text.slice(0, 500));
     const lines = isJson ? tableOfPretix(text) : tableOf(text, MEANT);
     if (!lines) throw new Unreadable(t('moving.file.json'));
-    if (lines.length < 2 && !isNamed(lines, MEANT)) throw new NotASheet('other');
+    // A stray quotation mark can make one line of a whole file, and its refusal says what to correct.
+    const hasStrayQuote = lines.some((line) => line.hasStrayQuote);
+    if (lines.length < 2 && !hasStrayQuote && !isNamed(lines, MEANT)) throw new NotASheet('other');
     return lines;
   },
   headingLine: (lines) => headerOf(lines, MEANT),

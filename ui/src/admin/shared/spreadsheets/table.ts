@@ -73,7 +73,7 @@ export function headerOf(lines: Line[], by = MEANT): number {
 /** The lines of a text, whichever mark parts its columns. */
 export function tableOf(text: string, by = MEANT): Line[] {
   const named = /^"?sep=(.)"?[^\r\n]*(?:\r\n|\r|\n)/i.exec(text);
-  if (named) return linesOf(text.slice(named[0].length), named[1] as string).map(({ line, cells }) => ({ line: line + 1, cells }));
+  if (named) return linesOf(text.slice(named[0].length), named[1] as string).map((row) => ({ ...row, line: row.line + 1 }));
   const start = text.slice(0, LOOKED_AT);
   const score = (mark: string): [number, number] => {
     const lines = linesOf(start, mark).slice(0, TITLES_MAX);
