@@ -135,11 +135,11 @@ export const customers = (demo) => ({
     await look(page, 'customer-import-charset');
     await question.getByRole('radio', { name: '(Mac)' }).check();
     await page.locator('[data-sample]').getByText('Jˆrg M¸ller', { exact: true }).waitFor();
-    // The next file of this kind is read in the same way, and the answer can be corrected.
+    // The next file with the same headings may have another character set, so the page asks again.
     await page.reload();
     await page.getByLabel('CSV or Excel file').setInputFiles(file);
-    await page.getByText('Read as “Mac”').waitFor();
-    await button(page, 'Change character set').click();
+    await question.waitFor();
+    assert.equal(await question.getByRole('radio', { checked: true }).count(), 0);
     await question.getByRole('radio', { name: 'Müller, Jörg (Western European)' }).check();
     await page.locator('[data-sample]').getByText('Jörg Müller', { exact: true }).waitFor();
     await button(page, 'Check 6 lines').click();

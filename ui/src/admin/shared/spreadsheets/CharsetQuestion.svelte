@@ -8,7 +8,8 @@
   type Props = { choice: CharsetChoice; disabled?: boolean; onchoose: (charset: string) => void };
   let { choice, disabled, onchoose }: Props = $props();
   const id = $props.id();
-  // It stays open after an answer, because the arrow keys choose each reading that they pass.
+  // The question starts closed only for a bank statement, whose character set the server remembers.
+  // The question stays open after an answer, because the arrow keys choose each reading that they pass.
   let open = $state(untrack(() => !choice.chosen));
   let fieldset: HTMLElement | undefined = $state();
   const chosen = $derived(choice.readings.find(({ charset }) => charset === choice.chosen));

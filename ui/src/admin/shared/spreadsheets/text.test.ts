@@ -1,5 +1,4 @@
-import { beforeEach, expect, test } from 'vitest';
-import { device } from '$lib/api/storage';
+import { expect, test } from 'vitest';
 import { textOf } from './text';
 
 const TABLE = 'Bereich;Reihe;Plätze\nRang;A;1\n';
@@ -15,8 +14,6 @@ function samplesOf(bytes: string): Record<string, string> {
   const readings = textOf(bytesOf(bytes)).charset?.readings ?? [];
   return Object.fromEntries(readings.map(({ charset, sample }) => [charset, sample]));
 }
-
-beforeEach(() => void device.set('usher.charsets'));
 
 test('UTF-8, and UTF-16 with its mark, need no question', () => {
   const marked = `\ufeff${TABLE}`;
@@ -53,22 +50,10 @@ test('a character set that lacks one of the bytes is not offered', () => {
   expect(samplesOf('Name\n\xd2scar')).not.toHaveProperty('windows-1253');
 });
 
-test('the answer is remembered for files with the same first line, unless they are in UTF-8', () => {
-  textOf(bytesOf('Name;Ort\r\nJ\xf6rg;Ulm'), 'windows-1252');
-  expect(textOf(bytesOf('Name;Ort\r\nB\xe4r;Ulm'))).toMatchObject({
-    text: 'Name;Ort\r\nBär;Ulm',
-    charset: { chosen: 'windows-1252' },
-  });
-  expect(textOf(utf8('Name;Ort\r\nBär;Ulm'))).toEqual({ text: 'Name;Ort\r\nBär;Ulm' });
-  expect(textOf(bytesOf('Name;Town\r\nB\x8ar;Ulm')).text).toBeUndefined();
-  expect(textOf(bytesOf('Name;Ort\rB\x8ar;Ulm')).text).toBeUndefined();
-});
-
-test('staff are asked again when a file tells apart character sets that read the last one alike', () => {
-  textOf(bytesOf('Name\nM\xfcller'), 'windows-1252');
-  const polish = bytesOf('Name\n\xa3ucja');
-  expect(textOf(polish).text).toBeUndefined();
-  expect(textOf(polish, 'windows-1250').text).toBe('Name\nŁucja');
-  textOf(bytesOf('Name\nB\xe4r'), 'windows-1250');
-  expect(textOf(bytesOf('Name\nPawe\xb3')).text).toBe('Name\nPaweł');
+test('staff are asked about each file, because the next list may come from another region', () => {
+  const western = bytesOf('Name,Email\nZo\xeb M\xfcller\nFran\xe7ois Lef\xe8vre');
+  const central = bytesOf('Name,Email\nJi\xf8\xed Dvo\xf8\xe1k\n\xa3ukasz Wa\xb3\xeasa');
+  expect(textOf(western, 'windows-1252').text).toContain('François Lefèvre');
+  expect(textOf(central).text).toBeUndefined();
+  expect(textOf(central, 'windows-1250').text).toContain('Łukasz Wałęsa');
 });

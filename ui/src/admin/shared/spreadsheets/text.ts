@@ -1,5 +1,4 @@
 // Turns a file into text. No byte says which character set a file outside Unicode has, so staff are asked.
-import { store, stored } from '$lib/api/storage';
 
 export const CHARSETS = [
   'windows-1252',
@@ -16,8 +15,6 @@ export const CHARSETS = [
 export type CharsetChoice = { chosen?: string | null; readings: { charset: string; sample: string }[] };
 
 const MARKS = { 'utf-8': [0xef, 0xbb, 0xbf], 'utf-16le': [0xff, 0xfe], 'utf-16be': [0xfe, 0xff] };
-const ANSWERS = 'usher.charsets';
-const ANSWERS_MAX = 50;
 const START_BYTES = 4_096;
 const NAMES_SHOWN = 4;
 /** A sample has at most so many bytes of its cell before and after the letter in doubt. */
@@ -62,32 +59,6 @@ function readingsOf(bytes: Uint8Array): CharsetChoice['readings'] {
   });
 }
 
-/** Files from one program have the same first line and line end. It is hashed, because it may be about a person. */
-function keyOf(bytes: Uint8Array): string {
-  const [line = ''] = /^[^\r\n]*[\r\n]*/.exec(String.fromCharCode(...bytes.subarray(0, START_BYTES))) ?? [];
-  return `#${bytes.subarray(0, line.length).reduce((hash, byte) => (hash * 31 + byte) | 0, 0)}`;
-}
-
-/**
- * Takes the answer, or else the last one for files with this key. That answer did not rule out the character sets
- * that read its file alike, so they are remembered after it, and it lapses once a file tells them apart.
- */
-function choose(key: string, readings: CharsetChoice['readings'], answer?: string): string | undefined {
-  const { [key]: remembered, ...others } = stored<Record<string, string>>(ANSWERS, {});
-  const possible = remembered?.split(' ') ?? [];
-  const chosen = readings.find(({ charset }) => charset === (answer ?? possible[0]));
-  if (!chosen) return undefined;
-
-  const isKnown = possible.includes(chosen.charset);
-  const rivals = readings.filter((other) => other !== chosen && (!isKnown || possible.includes(other.charset)));
-  const alike = rivals.filter(({ sample }) => sample === chosen.sample).map(({ charset }) => charset);
-  if (!answer) return alike.length === rivals.length ? chosen.charset : undefined;
-
-  const answers = [...Object.entries(others), [key, [answer, ...alike].join(' ')]];
-  store(ANSWERS, Object.fromEntries(answers.slice(-ANSWERS_MAX)));
-  return answer;
-}
-
 /** Whether this is a picture, a PDF or the like. Some exports have a stray control character, but not many. */
 export function isBinary(text: string): boolean {
   const start = Array.from(text.slice(0, START_BYTES));
@@ -96,8 +67,8 @@ export function isBinary(text: string): boolean {
 }
 
 /**
- * A file that is not in Unicode has a `charset` to choose, and no `text` until there is an answer, which is remembered
- * for files like it. A file that is no text has neither.
+ * A file that is not in Unicode has a `charset` to choose, and no `text` until there is an answer. A file that is no
+ * text has neither. Answers are not remembered, because two lists with the same headings may differ in character set.
  */
 export function textOf(file: ArrayBuffer, answer?: string): { text?: string; charset?: CharsetChoice } {
   const bytes = new Uint8Array(file);
@@ -107,6 +78,6 @@ export function textOf(file: ArrayBuffer, answer?: string): { text?: string; cha
   if (marked || isBinary(String.fromCharCode(...bytes.subarray(0, START_BYTES)))) return {};
 
   const readings = readingsOf(bytes);
-  const chosen = choose(keyOf(bytes), readings, answer);
+  const chosen = readings.find(({ charset }) => charset === answer)?.charset;
   return { text: chosen && decode(bytes, chosen), charset: { chosen, readings } };
 }
