@@ -112,7 +112,7 @@ spec:
       containers:
         - name: usher
           # CHANGE: your image.
-          image: registry.example/usher:0.7.0-dev
+          image: registry.example/usher:0.8.0-dev
           command: [usher, node, --config, /etc/usher/config.toml]
           env:
             - name: POD
