@@ -167,15 +167,8 @@ export const oneLink = (demo) => ({
     await page.goto(`${demo.url}/join?of=${id}`);
     await fillIn(page, 'Hans Schäfer', email);
     await page.getByLabel('Start my benefits now').check();
-    const [refusal] = await Promise.all([
-      page.waitForResponse('**/membership-orders'),
-      payButton(page, '€30.00').tap(),
-    ]);
-    await question.getByLabel('The same person').waitFor();
-    assert.doesNotMatch((await refusal.text()) + (await page.content()), /Käthe/);
-    await checkAllViews(page, 'who is joining');
-    await question.getByLabel('Hans Schäfer, who shares this address').check();
-    await payButton(page, '€30.00').click();
+    // Hans has not signed in, so he is not asked about Käthe, and joins her household by paying.
+    await payButton(page, '€30.00').tap();
     await pay(page);
     await state(page, 'paid');
     await page.locator('[data-joined]', { hasText: 'Welcome!' }).waitFor();
@@ -188,21 +181,12 @@ export const oneLink = (demo) => ({
     await takeBest(daughter);
     await openOffers(daughter, 'member');
     await button(daughter, 'Add Friends membership').tap();
-    await fillIn(daughter, 'L. S.', email);
+    await fillIn(daughter, 'Lena Schäfer', email);
     await daughter.getByLabel('Start my benefits now').check();
     await payButton(daughter, '€60.00').tap();
-    await daughter.getByLabel('The same person').check();
-    await payButton(daughter, '€60.00').tap();
-    await daughter.getByText('Several people use this e-mail address').waitFor();
-    await checkAllViews(daughter, 'whose name');
-    await fillIn(daughter, 'Lena Schäfer', email);
-    await payButton(daughter, '€60.00').tap();
-    await daughter.getByLabel('Lena Schäfer, who shares this address').check();
-    assert.doesNotMatch(await daughter.content(), /Käthe|Hans/);
-    await checkAllViews(daughter, 'who is checking out');
-    await payButton(daughter, '€60.00').click();
     await pay(daughter);
     await state(daughter, 'paid');
+    assert.doesNotMatch(await daughter.content(), /Käthe|Hans/);
 
     await page.goto(`${demo.url}/find`);
     await signInByLink(demo, page, email);
@@ -214,6 +198,7 @@ export const oneLink = (demo) => ({
     await page.goto(demo.url + gift.pathname + gift.hash);
     await fillIn(page, 'Johannes', email);
     await button(page, 'Activate my membership').click();
+    await question.getByLabel('Johannes, who shares this address').waitFor();
     await question.getByLabel('Hans Schäfer').check();
     await checkAllViews(page, 'who has the gift');
     await button(page, 'Activate my membership').click();

@@ -1,4 +1,4 @@
-<!-- Asks who is meant. The server only gives names to somebody who has proved the address. -->
+<!-- Asks which of the people with an e-mail address is meant, or whether the buyer is a new one. -->
 <script lang="ts">
   import type { Answer, WhoIsMeant } from './person-choice.svelte';
   import { t } from 'texts:members';
@@ -27,8 +27,6 @@
   <legend><strong>{t('members.who.title')}</strong> {t('members.who.lead')}</legend>
   {#each known as { id, name } (id)}
     {@render choice(name, { if_name_differs: 'same_person', name })}
-  {:else}
-    {@render choice(t('members.who.same'), { if_name_differs: 'same_person' })}
   {/each}
   {@render choice(t('members.who.other', { name: who.typed().name.trim() }), { if_name_differs: 'other_person' })}
   <p class="small">{t('members.who.correct')}</p>

@@ -1,4 +1,5 @@
 // Who is meant, when something that belongs to a person is ordered for an address that is known under another name.
+// The server asks only those who have signed in with the address, so that strangers cannot find out who is a customer.
 import type { Schemas } from '$lib/api/client';
 import type { Problem } from '$lib/api/problem';
 
