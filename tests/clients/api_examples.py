@@ -8,7 +8,6 @@ import json
 import os
 import re
 import shlex
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -20,6 +19,7 @@ from typing import Any
 
 import aiohttp
 from demo import USHER, WITHIN_S, Demo, expect, raw, until
+from needs import lacks
 from standardwebhooks.webhooks import WebhookVerificationError
 
 Json = dict[str, Any]
@@ -438,7 +438,8 @@ def widget(api: Client, event: str) -> None:
 
 
 def main() -> None:
-    expect([], [tool for tool in ("bash", "curl", "jq") if not shutil.which(tool)], "programs that are not installed")
+    if lacks("the examples in docs/api", "bash", "curl", "jq"):
+        return
     with tempfile.TemporaryDirectory(prefix="usher-examples-") as folder:
         demo = Demo(os.path.join(folder, "demo"))
         demo.empty = True

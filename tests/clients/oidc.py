@@ -19,6 +19,7 @@ import requests
 from authlib.common.errors import AuthlibBaseError
 from authlib.integrations.requests_client import OAuth2Session
 from demo import Demo, expect
+from needs import lacks
 
 # The demo serves plain HTTP, on this machine only.
 os.environ["AUTHLIB_INSECURE_TRANSPORT"] = "1"
@@ -279,6 +280,8 @@ def main():
                 expect(200, run.reads(token, 2), "a token while the next key is published")
             browser = run.account("alan@example.org", "staff")
             leader_lost(run, browser, client)
+        if lacks("the change to the next signing key of OpenID Connect", "faketime"):
+            return
         # A quarter of an hour later.
         demo.later = "+16m"
         with demo:

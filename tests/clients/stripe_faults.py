@@ -15,6 +15,7 @@ from zoneinfo import ZoneInfo
 
 from demo import call, expect, faketime_env, raw, until
 from fake_stripe import GOOD_CARD, MemoryStripe
+from needs import lacks
 from stripe_payments import PRICE, Run, Shop
 
 DAY_S = 86_400
@@ -338,6 +339,8 @@ def going_live(shop):
 
 
 def fees_and_payouts_are_imported(shop):
+    if lacks("the import of Stripe's fees and payouts", "faketime"):
+        return
     place(shop)
     # The books count days and months in the venue's time zone.
     today = datetime.now(ZoneInfo(shop.ask("GET", "/api/v1/accounting-settings")["time_zone"])).date()

@@ -21,20 +21,17 @@ from cryptography.hazmat.primitives.serialization import PrivateFormat
 from demo import Demo, call, expect, kill_all, raw, until
 from edutap.wallet_apple.models.passes import PkPass
 from fake_wallets import ACCOUNT, ISSUER, PASS_TYPE, TEAM, Google, Identity, Json, PushService
+from needs import lacks
 from PIL import Image
 from post import certificate, restarted
 
 ROOT = Identity("Root")
 WWDR = Identity("WWDR", ROOT, days=10_000)
+CHECKS_SIGNATURES = not lacks("the signatures of Apple Wallet's passes", "openssl")
 
 
-def validated(file: bytes) -> Json:
-    """The pass in a .pkpass file, once others have found nothing wrong with it."""
-    PkPass.from_zip(io.BytesIO(file))
-    with zipfile.ZipFile(io.BytesIO(file)) as packed, tempfile.TemporaryDirectory() as unpacked:
-        hashed = set(packed.namelist()) - {"manifest.json", "signature"}
-        expect({name: hashlib.sha1(packed.read(name)).hexdigest() for name in hashed}, json.loads(packed.read("manifest.json")), "the manifest")
-        expect((29, 29), Image.open(io.BytesIO(packed.read("icon.png"))).size, "the icon")
+def check_signature(packed: zipfile.ZipFile) -> None:
+    with tempfile.TemporaryDirectory() as unpacked:
         packed.extractall(unpacked)
         # Only the root is trusted, so the signature must bring the rest of the chain.
         Path(unpacked, "root.pem").write_text(ROOT.certificate)
@@ -42,6 +39,17 @@ def validated(file: bytes) -> Json:
             verify = f"openssl cms -verify -binary -inform DER -in signature -content {content} -CAfile root.pem -purpose any"
             done = subprocess.run(verify.split(), cwd=unpacked, capture_output=True, check=False)
             expect(is_good, done.returncode == 0, f"OpenSSL about {content} ({done.stderr!r})")
+
+
+def validated(file: bytes) -> Json:
+    """The pass in a .pkpass file, once others have found nothing wrong with it."""
+    PkPass.from_zip(io.BytesIO(file))
+    with zipfile.ZipFile(io.BytesIO(file)) as packed:
+        hashed = set(packed.namelist()) - {"manifest.json", "signature"}
+        expect({name: hashlib.sha1(packed.read(name)).hexdigest() for name in hashed}, json.loads(packed.read("manifest.json")), "the manifest")
+        expect((29, 29), Image.open(io.BytesIO(packed.read("icon.png"))).size, "the icon")
+        if CHECKS_SIGNATURES:
+            check_signature(packed)
         return json.loads(packed.read("pass.json"))
 
 

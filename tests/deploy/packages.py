@@ -16,7 +16,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from roots import REPOSITORY, Shop, expect, isolate, raw, run, status, until, within
+from roots import REPOSITORY, Shop, can_isolate, expect, isolate, raw, run, status, until, within
 
 PACKAGES = Path(sys.argv[1]).resolve()
 ARCHITECTURE = next(PACKAGES.glob("*.deb")).stem.rpartition("_")[2]
@@ -176,6 +176,8 @@ def image(folder: Path) -> None:
 
 
 if __name__ == "__main__":
+    if not can_isolate("installing the packages", "debootstrap", "buildah"):
+        sys.exit()
     make_bare()
     isolate()
     run("env", f"--chdir={PACKAGES}", "sha256sum", "--check", "SHA256SUMS")

@@ -21,7 +21,7 @@ from typing import Any
 
 import kubernetes_validate
 import yaml
-from roots import REPOSITORY, Shop, expect, isolate, run, status, until, within
+from roots import REPOSITORY, Shop, can_isolate, expect, isolate, run, status, until, within
 
 MANIFEST = (REPOSITORY / "deploy/kubernetes.yml").read_text()
 OBJECTS = {(item["kind"], item["metadata"]["name"]): item for item in yaml.safe_load_all(MANIFEST)}
@@ -282,15 +282,12 @@ def main(folder: Path) -> None:
 
 
 if __name__ == "__main__":
-    # The pods run as another user, which a user namespace would not allow.
-    runs_pods = os.geteuid() == 0 or "CI" in os.environ
+    runs_pods = can_isolate("running the pods of the Kubernetes manifest", "mount", "ldd")
     if runs_pods:
         isolate()
     validate()
     print(f"the manifest is valid for Kubernetes {' and '.join(VERSIONS)}")
     if not runs_pods:
-        with open(os.environ.get("USHER_SKIPPED", "/dev/stderr"), "a") as skipped:
-            print("SKIPPED: running the pods of the Kubernetes manifest, because it needs root", file=skipped)
         sys.exit()
     # After a failure, pods may still be writing.
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as temporary:

@@ -11,10 +11,12 @@ from typing import Any
 REPOSITORY = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(REPOSITORY / "tests/clients"))
 from demo import call, expect, raw, until  # noqa: E402
+from needs import lacks, skip  # noqa: E402
 
-__all__ = ["REPOSITORY", "Shop", "expect", "isolate", "raw", "run", "status", "until", "within"]
+__all__ = ["REPOSITORY", "Shop", "can_isolate", "expect", "isolate", "raw", "run", "status", "until", "within"]
 
 COMMAND_S = 300
+UNSHARE = ["unshare", "--net", "--pid", "--mount-proc", "--fork", "--kill-child"]
 
 
 def run(*command: str | Path) -> str:
@@ -25,11 +27,24 @@ def run(*command: str | Path) -> str:
     return done.stdout
 
 
+def can_isolate(check: str, *programs: str) -> bool:
+    """Whether this machine allows `isolate` and has the check's other programs. If not, the check is reported as skipped."""
+    # Usher runs as another user in these checks, which a user namespace would not allow.
+    if os.geteuid() != 0:
+        skip(check, "it needs root")
+        return False
+    if lacks(check, "unshare", "ip", *programs):
+        return False
+    if subprocess.run([*UNSHARE, "true"], capture_output=True, check=False).returncode != 0:
+        skip(check, "it needs namespaces, which even root may not create here")
+        return False
+    return True
+
+
 def isolate() -> None:
     """Starts this script again in namespaces of its own: it has no network but loopback, and no process or mount outlives it."""
     if os.getpid() != 1:
-        namespaces = ["--net", "--pid", "--mount-proc", "--fork", "--kill-child"]
-        os.execvp("unshare", ["unshare", *namespaces, sys.executable, *sys.argv])
+        os.execvp("unshare", [*UNSHARE, sys.executable, *sys.argv])
     os.environ["no_proxy"] = "*"
     run("ip", "link", "set", "lo", "up")
 

@@ -1,8 +1,9 @@
 //! `npm run engines`: one purchase in Firefox and one in WebKit, on a demo of one node.
 import { api, PORT, showtimeLike, startDemo } from './demo.mjs';
-import { reportSkipped } from './skipped.mjs';
+import { needPrograms } from './needs.mjs';
+import { reportSkipped, Skipped } from './skipped.mjs';
 import { soldOut } from './waitlist.mjs';
-import { ENGINES, missingPrograms, withBrowser } from './webdriver.mjs';
+import { ENGINES, withBrowser } from './webdriver.mjs';
 
 async function buy(demo, page) {
   const { id } = await showtimeLike(demo, 'Theater am Ufer');
@@ -44,17 +45,17 @@ async function visit(demo, page) {
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 let demo;
 for (const [index, [name, engine]] of Object.entries(ENGINES).entries()) {
-  const missing = missingPrograms(engine);
-  if (missing.length) {
-    reportSkipped(`the purchase in ${name}`, `PATH has no ${missing.join(' and no ')}`);
-    continue;
-  }
-  demo ??= await startDemo(PORT, 1);
-  const began = Date.now();
   try {
+    needPrograms(...engine.programs);
+    demo ??= await startDemo(PORT, 1);
+    const began = Date.now();
     await withBrowser(engine, PORT + 72 + index * 3, (page) => visit(demo, page));
     console.log(`ok    a purchase in ${name} (${((Date.now() - began) / 1000).toFixed(1)} s)`);
   } catch (error) {
+    if (error instanceof Skipped) {
+      reportSkipped(`the purchase in ${name}`, error.message);
+      continue;
+    }
     console.log(`WRONG a purchase in ${name}\n${error.stack}`);
     process.exitCode = 1;
   }

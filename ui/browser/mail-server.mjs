@@ -6,20 +6,22 @@ import { tmpdir } from 'node:os';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { until } from './demo.mjs';
+import { needPrograms, needPythonLibrary, PYTHON } from './needs.mjs';
 
 export const PASSWORD = 'not sixteen';
 const run = promisify(execFile);
 
 /** Calls `use` with a folder that has the server's certificate, and the list that its e-mails are added to. */
 export async function withMailServer(port, use) {
+  needPrograms('openssl');
+  needPythonLibrary('aiosmtpd');
   const folder = mkdtempSync(`${tmpdir()}/usher-mail-`);
   const request =
     'req -x509 -newkey rsa:2048 -nodes -subj /CN=mail -addext subjectAltName=IP:127.0.0.1 ' +
     '-addext basicConstraints=CA:FALSE -keyout key.pem -out cert.pem';
   await run('openssl', request.split(' '), { cwd: folder });
-  const python = process.env.USHER_PYTHON ?? 'python3';
   const script = new URL('mail-server.py', import.meta.url).pathname;
-  const server = spawn(python, [script, String(port), 'cert.pem', 'key.pem', PASSWORD], { cwd: folder });
+  const server = spawn(PYTHON, [script, String(port), 'cert.pem', 'key.pem', PASSWORD], { cwd: folder });
   const emails = [];
   let errors = '';
   server.stderr.on('data', (text) => (errors += text));

@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { button, look } from './clerk.mjs';
 import { api, showtimeLike, signIn } from './demo.mjs';
+import { needPrograms } from './needs.mjs';
 import { alone, DESK, PHONE, visitor } from './visitor.mjs';
 import { onAnotherDay } from './zones.mjs';
 
@@ -49,6 +50,7 @@ async function use(demo, folder) {
 
 export const wallets = (demo) => ({
   'staff: Apple Wallet is set up, used and turned off': alone(async () => {
+    needPrograms('openssl');
     const folder = mkdtempSync(`${tmpdir()}/usher-wallets-`);
     try {
       await use(demo, folder);

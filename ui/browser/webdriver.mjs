@@ -1,16 +1,11 @@
 //! Drives the system's Firefox and WebKit over WebDriver. Playwright only works with its own builds of them.
 import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
 import { until } from './demo.mjs';
+import { onPath } from './needs.mjs';
 
 /** Long enough for a browser to start beside a compiler. */
 const PATIENCE_MS = 120_000;
 
-const onPath = (name) =>
-  process.env.PATH.split(delimiter)
-    .map((folder) => join(folder, name))
-    .find(existsSync);
 const firefox = onPath('firefox-esr') ? 'firefox-esr' : 'firefox';
 
 /** These keep Firefox from contacting anything but the demo. */
@@ -38,14 +33,12 @@ export const ENGINES = {
     capabilities: { 'moz:firefoxOptions': { binary: onPath(firefox), args: ['-headless'], prefs } },
   },
   WebKit: {
-    programs: ['WebKitWebDriver', 'xvfb-run'],
+    programs: ['WebKitWebDriver', 'xvfb-run', 'xauth'],
     command: (port) => ['xvfb-run', '-a', '-s', '-screen 0 1400x1000x24', 'WebKitWebDriver', `--port=${port}`],
     // Without the first, WebKit takes a machine without a route for offline.
     env: { GIO_USE_NETWORK_MONITOR: 'base', WEBKIT_DISABLE_COMPOSITING_MODE: '1', NO_AT_BRIDGE: '1' },
   },
 };
-
-export const missingPrograms = ({ programs }) => programs.filter((name) => !onPath(name));
 
 async function call(method, url, body) {
   const headers = { 'content-type': 'application/json' };
