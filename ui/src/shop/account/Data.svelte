@@ -1,14 +1,15 @@
 <!-- All that is known of oneself, to take away; and the account's end. -->
 <script lang="ts">
-  import { client, given } from '$lib/api/client';
-  import { told } from '$lib/api/problem';
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { problemOf, told } from '$lib/api/problem';
   import { say } from '$lib/i18n/words.svelte';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
   import Download from './DataDownloadButton.svelte';
   import { tell } from 'texts:account';
 
-  let { gone }: { gone: () => Promise<void> } = $props();
+  let { account, gone }: { account: Schemas['Account']; gone: () => Promise<void> } = $props();
+  let isOpen = $state(false);
   let password = $state('');
   let hasContract = $state(false);
   let end_contracts = $state(false);
@@ -26,9 +27,15 @@
 {#if !asks && (work.problem?.code === 'rule-violated' || work.problem?.code === 'conflict')}<div class="note bad" role="alert"><p>{told(work.problem)}</p></div>
 {:else if work.problem && !asks}<ProblemBox problem={work.problem} />{/if}
 <Download />
-<details>
+<details bind:open={isOpen}>
   <summary>{tell('data.delete')}</summary>
   <p>{tell('data.delete.more')}</p>
+  <!-- Only staff need this notice, so customers never load its script and texts. -->
+  {#if isOpen && account.organizations.length}
+    {#await import('./EndingAccessNotice.svelte') then { default: EndingAccessNotice }}
+      {#each account.organizations as house (house.organization)}<EndingAccessNotice user={account.id} {house} />{/each}
+    {:catch error}<ProblemBox problem={problemOf(error)} />{/await}
+  {/if}
   <form class="stack" onsubmit={(event) => { event.preventDefault(); void end(); }}>
     <label class="field"><span>{say('account.password')}</span><input type="password" autocomplete="current-password" required bind:value={password} /></label>
     {#if asks && work.problem}<p class="note warn" role="alert">{told(work.problem)}</p>{/if}

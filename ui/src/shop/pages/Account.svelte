@@ -148,7 +148,7 @@
   <Passkeys {account} changed={look} />
   <SecondFactor {account} changed={look} />
   <Access changed={look} />
-  <Data gone={() => { isDeleted = true; return look(); }} />
+  <Data {account} gone={() => { isDeleted = true; return look(); }} />
   </div></div>
 {:else if looked && asksCode}
   <p class="say">{tell('factor.ask')}</p>

@@ -54,10 +54,10 @@
 {#if items}
   <div class="table-scroll" tabindex="-1">
     <table class="list-table cards">
-      <thead><tr><th scope="col">{tell('keys.name')}</th><th scope="col">{tell('keys.may')}</th><th scope="col">{tell('keys.used')}</th><th scope="col">{tell('keys.ends')}</th><th scope="col"><span class="vh">{tell('keys.end')}</span></th></tr></thead>
+      <thead><tr><th scope="col">{tell('keys.name')}</th><th scope="col">{tell('keys.may')}</th><th scope="col">{tell('keys.maker')}</th><th scope="col">{tell('keys.used')}</th><th scope="col">{tell('keys.ends')}</th><th scope="col"><span class="vh">{tell('keys.end')}</span></th></tr></thead>
       <tbody>
         {#each items as key (key.id)}
-          <tr><td>{key.name}<br /><code class="small dim">{key.prefix}…</code></td><td class="whole">{key.scopes.map((scope) => tell(`keys.scope.${scope}`)).join(', ')}</td><td data-name={tell('keys.used')}>{at(key.last_used_at, tell('keys.never'))}</td><td data-name={tell('keys.ends')}>{key.expired ? tell('keys.expired') : at(key.expires_at, tell('keys.lasts'))}</td>
+          <tr><td>{key.name}<br /><code class="small dim">{key.prefix}…</code></td><td class="whole">{key.scopes.map((scope) => tell(`keys.scope.${scope}`)).join(', ')}</td><td data-name={tell('keys.maker')}>{key.made_by?.name ?? tell('keys.maker.unknown')}</td><td data-name={tell('keys.used')}>{at(key.last_used_at, tell('keys.never'))}</td><td data-name={tell('keys.ends')}>{key.expired ? tell('keys.expired') : at(key.expires_at, tell('keys.lasts'))}</td>
             <td>{#if key.scopes.includes('cluster') && !operates()}<span class="small dim">{tell('keys.operators')}</span>{:else}<button class="button small" type="button" disabled={work.busy} onclick={() => (ends = key)} aria-label="{tell('keys.end')}: {key.name}">{tell('keys.end')}</button>{/if}</td></tr>
         {/each}
       </tbody>

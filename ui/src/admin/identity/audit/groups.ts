@@ -144,6 +144,7 @@ export const GROUP_OF: Record<Schemas['Deed']['action'], Group | null> = {
   member_changed: 'access',
   member_removed: 'access',
   ownership_transferred: 'access',
+  access_taken_over: 'access',
   signed_in: 'access',
   signed_out: 'access',
   password_set: 'access',

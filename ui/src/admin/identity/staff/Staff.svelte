@@ -2,7 +2,6 @@
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
   import { Work } from '$lib/components/work.svelte';
-  import Confirm from '$admin/kit/Confirm.svelte';
   import { every } from '$lib/api/every';
   import { dateOnly } from '$admin/kit/time/days';
   import Head from '$admin/shared/navigation/Head.svelte';
@@ -10,10 +9,9 @@
   import { bySurname } from '$admin/kit/surnames';
   import { houseLanguage, houses, organization, who } from '$admin/shared/session/session.svelte';
   import Invite from './Invite.svelte';
-  import Roles from './Roles.svelte';
   import { tell } from 'texts:admin';
   import InvitationLink from './InvitationLink.svelte';
-  import OpenTillNotice from './OpenTillNotice.svelte';
+  import MemberChangeDialog from './MemberChangeDialog.svelte';
   import { word } from 'texts:admin-staff';
 
   let { id: _ }: { id: string } = $props();
@@ -25,9 +23,7 @@
   const work = new Work();
   let members: Member[] | undefined = $state.raw();
   let invitations: Invitation[] = $state.raw([]);
-  let changes: Member | undefined = $state.raw();
-  let leaves: Member | undefined = $state.raw();
-  let role: Schemas['Role'] = $state('staff');
+  let dialog: { member: Member; isRemoval: boolean } | undefined = $state.raw();
   /** The links of invitations made on this page, which the list may not repeat. */
   const links: Record<string, string | null | undefined> = $state({});
   let said = $state('');
@@ -48,19 +44,11 @@
   });
   void load();
 
-  /** What changes a member; whoever changes oneself sees other pages from then on. */
-  const act = (member: Member | undefined, what: (path: { organization: string; user: string }) => Promise<unknown>) => work.do(async () => {
+  function closeDialog(): void {
+    dialog = undefined;
     said = '';
-    try {
-      await what({ organization: of, user: member?.id ?? '' });
-    } finally {
-      [changes, leaves] = [undefined, undefined];
-    }
-    if (isMe(member)) return location.assign('/admin');
-    await load();
-  });
-  const change = () => act(changes, (path) => given(client.PATCH('/api/v1/organizations/{organization}/members/{user}', { params: { path }, body: { role } })));
-  const remove = () => act(leaves, (path) => given(client.DELETE('/api/v1/organizations/{organization}/members/{user}', { params: { path } })));
+    void load();
+  }
 
   const revoke = ({ id: link }: Invitation) => given(client.DELETE('/api/v1/organizations/{organization}/invitations/{link}', { params: { path: { organization: of, link } } }));
   const takeBack = (one: Invitation) => work.do(async () => {
@@ -98,8 +86,8 @@
               <th scope="row" class="whole">{one.name}{#if isMe(one)}{' '}<span class="tag on">{word('staff.you')}</span>{/if}<br /><span class="small dim">{one.email}</span></th>
               <td class="whole">{tell(`member.${one.role}`)}<br /><span class="small dim">{word(one.role === 'owner' && owners === 1 ? 'staff.last' : `staff.does.${one.role}`)}</span></td>
               <td>{#if one.role !== 'owner' || owners > 1}<span class="acts">
-                <button type="button" disabled={work.busy} aria-label={word('staff.change.of', { name: one.name })} onclick={() => ([changes, role] = [one, one.role])}>{word('staff.change')}</button>
-                <button type="button" disabled={work.busy} aria-label={isMe(one) ? undefined : word('staff.remove.of', { name: one.name })} onclick={() => (leaves = one)}>{word(isMe(one) ? 'staff.leave' : 'staff.remove')}</button></span>{/if}</td>
+                <button type="button" disabled={work.busy} aria-label={word('staff.change.of', { name: one.name })} onclick={() => (dialog = { member: one, isRemoval: false })}>{word('staff.change')}</button>
+                <button type="button" disabled={work.busy} aria-label={isMe(one) ? undefined : word('staff.remove.of', { name: one.name })} onclick={() => (dialog = { member: one, isRemoval: true })}>{word(isMe(one) ? 'staff.leave' : 'staff.remove')}</button></span>{/if}</td>
             </tr>
           {/each}
           {#each invitations as one (one.id)}
@@ -118,16 +106,9 @@
     <Invite {here} bind:text oninvited={(made) => (links[made.id] = made.link)} onsent={load} />
   </div>
 {:else if !work.problem}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>{/if}
-{#if changes}
-  <Confirm title={word('staff.change.title', { name: changes.name })} does={word('staff.change.do')} busy={work.busy} ready={role !== changes.role} onyes={change} onno={() => (changes = undefined)}>
-    <Roles bind:role legend={word('staff.role')} />
-    {#if isMe(changes) && role !== 'owner'}<p>{word('staff.change.me')}</p>{/if}
-  </Confirm>
-{:else if leaves}
-  <Confirm title={isMe(leaves) ? word('staff.leave.title', { house }) : word('staff.remove.title', { name: leaves.name })} does={word(isMe(leaves) ? 'staff.leave' : 'staff.remove')} busy={work.busy} onyes={remove} onno={() => (leaves = undefined)}>
-    <p>{isMe(leaves) ? word('staff.leave.more', { house }) : word('staff.remove.more', { name: leaves.name, house })}</p>
-    <OpenTillNotice name={leaves.name} />
-  </Confirm>
+{#if dialog}
+  <!-- Owners who change their own role or leave see other pages from then on. -->
+  <MemberChangeDialog {...dialog} organization={of} houseName={house} isSelf={isMe(dialog.member)} ondone={isMe(dialog.member) ? () => location.assign('/admin') : closeDialog} onclose={closeDialog} />
 {/if}
 
 <style>

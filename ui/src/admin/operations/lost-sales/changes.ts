@@ -51,7 +51,7 @@ const PAGES: [action: RegExp, address: string][] = [
   [/^sites/, 'widget'],
   [/^wallet/, 'wallets'],
   [/^webhook/, 'webhooks'],
-  [/^key_/, 'keys'],
+  [/^(key|access)_/, 'keys'],
   [/^(client|program|token)_/, 'apps'],
   [/^(member|invitation|ownership|operator|account|signed|password|second_factor|passkey|code)_/, 'staff'],
   [/^(backup|mail_server|sales_opened|cluster)/, 'services'],
