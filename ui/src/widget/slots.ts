@@ -41,7 +41,7 @@ export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, op
       next && h('button.chip', { onclick: () => picker.choose(next) }, t('slots.later')),
     ),
     h('label.field', {}, h('span', {}, t('slots.date')), h('input', { type: 'date', min: firstDay, onchange })),
-    problem && problemNote(problem),
+    problem && problemNote(problem, h('button.button.small', { onclick: () => picker.choose(chosen) }, t('retry'))),
     h('h3', { 'aria-live': 'polite' }, day(chosen, 'UTC')),
     slots?.length
       ? h(
@@ -52,6 +52,6 @@ export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, op
             ...part.slots.map(tile),
           ]),
         )
-      : h('p', { role: 'status' }, slots ? t('slots.none') : t('loading')),
+      : !problem && h('p', { role: 'status' }, slots ? t('slots.none') : t('loading')),
   );
 }

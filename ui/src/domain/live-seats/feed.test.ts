@@ -1,5 +1,6 @@
 //! The feed leaves nothing out, applies nothing twice, and begins anew wherever it must.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { Refused } from '$lib/api/problem';
 import { Feed, type Socket, type Status } from './feed';
 import type { Frame, Snapshot } from './wire';
 import { frame } from './frames-for-tests';
@@ -224,4 +225,20 @@ test.each(['an answer', 'a failure'])('%s after the end is told to nobody', asyn
   now();
   await vi.advanceTimersByTimeAsync(60_000);
   expect([statuses.length, asked.length, snapshots]).toEqual([told, read, []]);
+});
+
+test.each([[404, 1], [429, 0], [500, 0]])('seats that are answered with %i again and again end the feed %i times', async (status, ends) => {
+  answer = () => Promise.reject(new Refused({ code: 'refused', status }));
+  await subscribed(10);
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(gone).toBe(ends);
+  expect(asked.length > 3).toBe(!ends);
+});
+
+test('one refusal, as from a node that lags, does not end the feed', async () => {
+  answer = () => Promise.reject(new Refused({ code: 'not-found', status: 404 }));
+  await subscribed(10);
+  answer = (index) => Promise.resolve(at(index));
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect([gone, statuses.at(-1)]).toEqual([0, 'live']);
 });

@@ -1,5 +1,6 @@
 //! Follows a showtime's seats: reads the snapshot while the socket opens, subscribes from there, applies frames in their order, and begins anew wherever
 //! one is missing. After a break it goes on from the index where it was, at whichever node. When sockets fail it asks every few seconds instead. Deliberately not here: what is done with states.
+import { isFinal, problemOf } from '$lib/api/problem';
 import { type Frame, type Snapshot, readFrame } from './wire';
 
 export type Status = 'connecting' | 'live' | 'stale' | 'polling';
@@ -31,6 +32,8 @@ const POLL_MS = 5_000;
 /** A viewer that nobody looks at lets its socket go. */
 const HIDDEN_MS = 300_000;
 const BUFFERED_MAX = 2_000;
+/** The feed ends after so many refused reads in a row. A single one may come from a node that lags. */
+const REFUSALS_MAX = 3;
 
 export class Feed {
   index = -1;
@@ -45,6 +48,7 @@ export class Feed {
   private first: Promise<Snapshot> | undefined;
   protected isSubscribed = false;
   protected failures = 0;
+  private refusals = 0;
   protected stopped = false;
   private socket: Socket | undefined;
   private timers = new Map<string, ReturnType<typeof setTimeout>>();
@@ -73,6 +77,15 @@ export class Feed {
   protected later(name: string, ms: number, what: () => void): void {
     clearTimeout(this.timers.get(name));
     if (!this.stopped) this.timers.set(name, setTimeout(what, ms));
+  }
+
+  /** Ends the feed once the seats are refused for good, so that the page can say why. */
+  protected readFailed(error: unknown): void {
+    this.tell('stale');
+    this.refusals = isFinal(problemOf(error)) ? this.refusals + 1 : 0;
+    if (this.stopped || this.refusals < REFUSALS_MAX) return;
+    this.stop();
+    this.watched.onGone?.();
   }
 
   private readonly online = () => {
@@ -134,7 +147,7 @@ export class Feed {
 
   private poll(): void {
     if (this.stopped || this.failures < FAILURES_BEFORE_POLLING) return;
-    this.watched.snapshot(0).then((s) => this.begin(s)).catch(() => this.tell('stale')).finally(() => this.later('poll', POLL_MS, () => this.poll()));
+    this.watched.snapshot(0).then((s) => this.begin(s)).catch((error: unknown) => this.readFailed(error)).finally(() => this.later('poll', POLL_MS, () => this.poll()));
   }
 
   protected hear(data: string | ArrayBuffer): void {
@@ -191,14 +204,15 @@ export class Feed {
         const waiting = this.waiting.splice(0);
         waiting.forEach((frame) => this.take(frame));
       })
-      .catch(() => {
+      .catch((error: unknown) => {
         this.loading = false;
-        this.tell('stale');
+        this.readFailed(error);
         this.later('load', 500 + Math.random() * 1_500, () => this.load(index));
       });
   }
 
   protected begin(snapshot: Snapshot): void {
+    this.refusals = 0;
     if (this.stopped || (snapshot.epoch === this.epoch && snapshot.index < this.index)) return;
     this.index = snapshot.index;
     this.epoch = snapshot.epoch;

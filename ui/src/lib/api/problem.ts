@@ -104,5 +104,8 @@ export type LostReason = (typeof LOST_REASONS)[number];
 /** Why an order is not found, if a restore has lost it or may have. */
 export const lostReason = (problem: Problem | undefined): LostReason | undefined => LOST_REASONS.find((reason) => reason === problem?.reason);
 
+/** Whether repeating the request would only bring the same refusal, so that no page should do that by itself. */
+export const isFinal = ({ status }: Problem): boolean => status >= 400 && status < 500 && status !== 408 && status !== 429;
+
 /** Whether nothing can be sold at the moment, though things can be looked at. */
 export const sellsNothing = (problem: Problem): boolean => ['no-leader', 'no-majority', 'outcome-unknown', 'unreachable'].includes(problem.code);

@@ -6,7 +6,7 @@
   import { orderStatusText } from '$domain/orders/status';
   import { client, given, type Schemas } from '$lib/api/client';
   import { follow } from '$lib/api/follow';
-  import { type Problem, problemOf } from '$lib/api/problem';
+  import { isFinal, type Problem, problemOf } from '$lib/api/problem';
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import Title from '$lib/components/Title.svelte';
   import { t } from 'texts:outcome';
@@ -56,7 +56,8 @@
   }
   onMount(() => {
     void load();
-    return follow(load, () => !outcome || status?.state === 'pending', ASK_FIRST_MS, ASK_LAST_MS);
+    const isDue = () => !(problem && isFinal(problem)) && (!outcome || status?.state === 'pending');
+    return follow(load, isDue, ASK_FIRST_MS, ASK_LAST_MS);
   });
 </script>
 

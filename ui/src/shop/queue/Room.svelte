@@ -92,7 +92,7 @@
     if (isSeen) void place.ask();
   }
   $effect(() => {
-    if (queue?.state === 'off' || (!queue && place.trouble?.status === 404) || (stage === 'admitted' && isSeen)) go(seatsLink, true);
+    if (queue?.state === 'off' || place.trouble?.status === 404 || (stage === 'admitted' && isSeen)) go(seatsLink, true);
   });
 
   let said = $state('');

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { Refused } from '$lib/api/problem';
 import type { Socket, Status } from '$domain/live-seats/feed';
 import { frame } from '$domain/live-seats/frames-for-tests';
 import { READ_EVERY_MS, SeasonFeed } from './feed';
@@ -55,4 +56,24 @@ test('a read that fails is repeated, and the plan is marked as stale meanwhile',
   fails = false;
   await vi.advanceTimersByTimeAsync(READ_EVERY_MS);
   expect([asked, status]).toEqual([[5, 6, 6], 'live']);
+});
+
+test.each([
+  ['its seats are refused', { subscribed: { index: 5, epoch: 1 } }],
+  ['its dates are refused too', { error: { code: 'not-found' } }],
+])('the page is told that a subscription is gone when %s', async (_, message) => {
+  feed.stop();
+  const onGone = vi.fn();
+  feed = new SeasonFeed(['a'], {
+    open: () => socket,
+    snapshot: () => Promise.reject(new Refused({ code: 'not-found', status: 404 })),
+    onSnapshot: () => undefined,
+    onFrame: () => undefined,
+    onStatus: () => undefined,
+    onGone,
+  });
+  feed.start();
+  says(message);
+  await vi.advanceTimersByTimeAsync(10 * READ_EVERY_MS);
+  expect(onGone).toHaveBeenCalledOnce();
 });

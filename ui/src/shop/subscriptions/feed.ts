@@ -29,7 +29,9 @@ export class SeasonFeed extends Feed {
 
   protected override hear(data: string | ArrayBuffer): void {
     if (typeof data !== 'string') return this.changedAt(indexOf(data));
-    const { subscribed } = JSON.parse(data) as { subscribed?: { index: number } };
+    const { subscribed, error } = JSON.parse(data) as { subscribed?: { index: number }; error?: { code: string } };
+    // When a date is gone, only reading the seats tells whether the subscription is gone too.
+    if (error?.code === 'not-found') return this.changedAt(0);
     if (!subscribed) return;
     this.isSubscribed = true;
     this.later('good', 10_000, () => (this.failures = 0));
@@ -47,9 +49,9 @@ export class SeasonFeed extends Feed {
     try {
       this.begin(await this.watched.snapshot(this.wanted));
       if (this.isSubscribed) this.listens();
-    } catch {
+    } catch (error) {
       this.isOutdated = true;
-      this.tell('stale');
+      this.readFailed(error);
     }
     this.later('load', READ_EVERY_MS, () => {
       this.isResting = false;

@@ -131,7 +131,7 @@
         {#if made}<span>{word('vouchers.together', { when: dateTime(made) })}</span>
           <button class="button" type="button" onclick={() => save(found)}>{word('vouchers.file')}</button><button class="button" type="button" onclick={() => (slips = found)}>{word('vouchers.print')}</button>
           <button class="button quiet" type="button" onclick={() => search({ made: '' })}>{word('vouchers.all')}</button>{/if}
-        {#if !read}<span class="small dim" role="status">{word('vouchers.loading', { n: all.length })}</span>{/if}
+        {#if !read && !work.problem}<span class="small dim" role="status">{word('vouchers.loading', { n: all.length })}</span>{/if}
       </div>
     {/if}
     <div class="table-scroll" tabindex="-1">

@@ -92,7 +92,7 @@
           <span class="acts push"><a href="/admin/venues/{venue.id}" aria-label={about('venues.change', venue.name)}>{word('venues.change')}</a><a href="/admin/venue/{venue.id}" aria-label={about('venues.notes', venue.name)}>{word('venues.notes')}</a></span>
         </header>
         {#if !plans[venue.id]}
-          <div class="in skeleton" aria-hidden="true"><div></div></div>
+          {#if !work.problem}<div class="in skeleton" aria-hidden="true"><div></div></div>{/if}
         {:else if shown(venue.id).length}
           <div class="table-scroll">
             <table class="list-table cards">

@@ -100,7 +100,7 @@
 {/snippet}
 
 <h2 class="rule">{tell('reseat')}: <Exact text={tickets.map((ticket) => ticket.label).join(' · ')} /></h2>
-{#if live.problem}<Refusal problem={live.problem} />
+{#if live.problem}<Refusal problem={live.problem} retry={() => location.reload()} />
 {:else if house}
   <div class="seating">
     <div>

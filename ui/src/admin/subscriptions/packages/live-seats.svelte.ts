@@ -1,7 +1,7 @@
 // The plan of a subscription, on which a seat is free if it can be had for every performance.
 import { client, given } from '$lib/api/client';
 import { follow } from '$lib/api/follow';
-import { Refused } from '$lib/api/problem';
+import { isFinal, problemOf, Refused } from '$lib/api/problem';
 import type { House } from '$domain/seat-map/house';
 import { readOffer } from '$domain/subscriptions/offer';
 import { atRenewalPrices } from '$domain/renewal/prices';
@@ -26,17 +26,22 @@ export class LiveSubscription extends LiveHouse {
 
   /** The server has no feed for a whole subscription, and one for each of 60 performances would only say when to ask. */
   protected override follow(id: string, house: House): { stop(): void } {
+    const noteRefusal = (error: unknown): undefined => {
+      const problem = problemOf(error);
+      if (isFinal(problem)) this.problem = problem;
+    };
     const look = async () => {
-      const seats = await given(client.GET('/api/v1/packages/{package}/seats', pathOf(id))).catch(() => undefined);
+      const seats = await given(client.GET('/api/v1/packages/{package}/seats', pathOf(id))).catch(noteRefusal);
       // Once the home performance has begun, the next one may have another plan.
       const fits = seats && seats.plan === this.subscription?.home?.plan;
       this.status = fits ? 'live' : 'stale';
       if (!fits) return;
+      this.problem = undefined;
       house.areaFree.set(seats.areas);
       this.take(house, Uint8Array.from(seats.states, Number));
     };
     void look();
-    return { stop: follow(look, () => true, EVERY_MS, EVERY_MS) };
+    return { stop: follow(look, () => !this.problem, EVERY_MS, EVERY_MS) };
   }
 }
 

@@ -169,7 +169,8 @@
       {#if house && !showsList}<RenewalSeatMap {house} map={renewal.map} {rights} onopen={open} />
       {:else}<SeatRightTable {rights} {zone} bind:filter={filter, setFilter} onopen={open} />{/if}
     </section>
-  {:else if progress}<div class="skeleton" aria-hidden="true"><div></div></div>
+  {:else if progress}
+    {#if !live.problem}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
   {:else}
     <div class="card empty">
       <h2>{t('renew.none')}</h2>

@@ -34,6 +34,8 @@
         next={{ href: renewalLink(id), name: t('renew.go') }}
         ondone={live.reload}
       />
+    {:catch}
+      <Refusal problem={{ code: 'unreachable', status: 0 }} retry={() => location.reload()} />
     {/await}
   {:else if view === 'waitlist'}<SubscriptionWaitlistPage {live} {subscription} {renewal} {rights} />
   {:else if view === 'next' && may('manage')}<RolloverPage {subscription} />

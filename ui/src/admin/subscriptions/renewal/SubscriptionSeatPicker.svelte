@@ -38,7 +38,7 @@
   }
 </script>
 
-{#if live.problem}<Refusal problem={live.problem} />
+{#if live.problem}<Refusal problem={live.problem} retry={() => location.reload()} />
 {:else if house}
   <div class="chooser">
     <!-- Seats that are kept for the renewal show as blocked even when they can be given, so the server decides. -->
