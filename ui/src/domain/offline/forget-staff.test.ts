@@ -35,6 +35,27 @@ test('signing out removes door lists and other people’s orders, but not ticket
   expect(paths()).toEqual(['/api/v1/orders/ord_own', '/api/v1/tickets/tkt_own?svg']);
 });
 
+test('signing out removes the performances of those orders, which may be unpublished', async () => {
+  keep({ hold: 'hld_1', token: 'uht_1', order: 'ord_own', showtime: 'sht_1', title: '', startsAt: '', zone: 'UTC' });
+  const stillNeeded = {
+    '/api/v1/orders/ord_own': { items: [{ showtime: 'sht_1' }], tickets: [] },
+    '/api/v1/tickets/tkt_received': { showtime: 'sht_3' },
+    '/api/v1/showtimes/sht_1': { event: 'evt_1', venue: 'ven_1' },
+    '/api/v1/showtimes/sht_3': { event: 'evt_1' },
+    '/api/v1/events/evt_1': {},
+    '/api/v1/venues/ven_1': {},
+  };
+  const paths = fakeCache({
+    ...stillNeeded,
+    '/api/v1/orders/ord_2': { items: [{ showtime: 'sht_2' }], tickets: [] },
+    '/api/v1/showtimes/sht_2': { event: 'evt_2', venue: 'ven_2' },
+    '/api/v1/events/evt_2': {},
+    '/api/v1/venues/ven_2': {},
+  });
+  await forgetStaff();
+  expect(paths()).toEqual(Object.keys(stillNeeded));
+});
+
 test('signing out removes the account and unsaved forms, but not scans that have yet to be sent', async () => {
   fakeCache({});
   store(WHO, { email: 'ada@example.org' });

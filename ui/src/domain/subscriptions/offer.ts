@@ -1,4 +1,5 @@
 // A subscription as it is offered: its remaining dates, its prices and what they save.
+import { readAsTicketHolder } from '$lib/api/as-ticket-holder';
 import { client, given, type Schemas } from '$lib/api/client';
 import type { Money, Tier } from '$domain/seat-map/tiers';
 
@@ -6,8 +7,11 @@ export type Offer = Schemas['Package'];
 type Price = Offer['prices'][number];
 export type Band = { id: string; name: string; prices: Price[] };
 
-export const readOffer = (id: string): Promise<Offer> =>
-  given(client.GET('/api/v1/packages/{package}', { params: { path: { package: id } } }));
+/** With the token of somebody who holds the subscription, it is also read while it is unpublished. */
+export const readOffer = (id: string, holderToken?: string): Promise<Offer> =>
+  readAsTicketHolder(holderToken, (headers) =>
+    given(client.GET('/api/v1/packages/{package}', { params: { path: { package: id } }, headers })),
+  );
 
 /** Staff who are signed in are also given drafts, which the shop does not show. */
 export async function readOffers(query: { organization?: string; event?: string }): Promise<Offer[]> {

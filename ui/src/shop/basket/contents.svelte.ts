@@ -175,9 +175,9 @@ export class BasketContents {
     if (!isWorthShowing(Date.parse(hold.expires_at)) && !this.linked.includes(hold.id)) return void dropItem(item);
     const subscription = hold.package?.id;
     const [show, seasonOf] = await Promise.all([
-      readShow(hold.showtime),
+      readShow(hold.showtime, item.token),
       subscription
-        ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) => loadHeld(subscription))
+        ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) => loadHeld(subscription, item.token))
         : undefined,
     ]);
     const described = { ...item, ...describe(show, seasonOf?.(hold)) };

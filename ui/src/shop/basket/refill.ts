@@ -16,12 +16,12 @@ import type { WantedLines } from './wanted-lines.svelte';
 
 type Order = Schemas['Order'];
 
-async function releasedLine(hold: Hold): Promise<Line> {
+async function releasedLine(hold: Hold, orderToken: string): Promise<Line> {
   const subscription = hold.package?.id;
   const [show, seasonOf] = await Promise.all([
-    readShow(hold.showtime),
+    readShow(hold.showtime, orderToken),
     subscription
-      ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) => loadHeld(subscription))
+      ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) => loadHeld(subscription, orderToken))
       : undefined,
   ]);
   const item = { ...describe(show, seasonOf?.(hold)), hold: hold.id, token: '', renewal: ofHold(hold.id)?.renewal };
@@ -71,11 +71,12 @@ async function holdAgain(contents: BasketContents, line: Line, all: Hold[]): Pro
 
 /** Returns what no hold carries. Seats that have gone stay as a lapsed line, which says so and offers similar ones. */
 export async function refill(contents: BasketContents, id: string): Promise<WantedLines | undefined> {
-  const headers = holdToken(ofOrder(id)?.token ?? '');
+  const orderToken = ofOrder(id)?.token ?? '';
+  const headers = holdToken(orderToken);
   const order = await given(client.GET('/api/v1/orders/{order}', { params: { path: { order: id } }, headers }));
   markOrdered([], order);
   const hasEnded = order.state === 'cancelled' || order.state === 'failed';
-  const all = hasEnded ? await Promise.all(holdsOf(order).map(releasedLine)) : [];
+  const all = hasEnded ? await Promise.all(holdsOf(order).map((hold) => releasedLine(hold, orderToken))) : [];
   // A reload must not bring back what the buyer has removed since.
   history.replaceState(history.state, '', withCampaign('/basket'));
   const lines = all.filter(({ item }) => !itemFor(item.showtime));

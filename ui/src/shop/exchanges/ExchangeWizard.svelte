@@ -17,6 +17,7 @@
   import GroupLimitNotice from './GroupLimitNotice.svelte';
   import { mostAtOnce } from './limits';
   import { orderLink, queryValue, stepLink } from './step-links';
+  import { isPublished } from '$shop/showtimes/records';
   import { describe } from './places';
   import ExchangeTicketTypeStep from './ExchangeTicketTypeStep.svelte';
   import { feeFor, otherDates } from '$domain/exchanges/season-showtimes';
@@ -151,7 +152,7 @@
               </fieldset>
             </details>
           {/if}
-          {#if booking && showtime.state === 'on_sale'}
+          {#if booking && showtime.state === 'on_sale' && isPublished(showtime, event)}
             <div class="chips">
               {#if tickets.some(({ seat }) => seat) || showtime.prices.length > 1}
                 <a class="chip" href={stepLink({ change: showtime.id, to: showtime.id })}>

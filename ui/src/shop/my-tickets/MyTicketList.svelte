@@ -10,6 +10,7 @@
   import ProblemBox from '$lib/components/ProblemBox.svelte';
   import { Work } from '$lib/components/work.svelte';
   import { OpenOrder } from '$shop/orders/open-order.svelte';
+  import { readShowtime } from '$shop/showtimes/records';
   import BookingCard from './BookingCard.svelte';
   import BookingRow from './BookingRow.svelte';
   import { type Booking, type Group, groupBookings, type Performance } from './bookings';
@@ -94,19 +95,23 @@
 
   /** An order does not say whether its performances still take place. */
   async function loadPerformances(): Promise<void> {
-    const recent = orders
-      .flatMap(({ items }) => items)
-      .filter((item) => Date.parse(item.starts_at) > cluster.now() - CHECKED_MS);
+    if (!navigator.onLine) return;
+    const recent = orders.flatMap(({ id, items }) =>
+      items
+        .filter((item) => Date.parse(item.starts_at) > cluster.now() - CHECKED_MS)
+        .map(({ showtime }) => ({ showtime, token: kept.find(({ order }) => order === id)?.token })),
+    );
     const loadOne = async (showtime: string) => {
+      const token = recent.find((item) => item.showtime === showtime && item.token)?.token;
       try {
-        const loaded = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime } } }));
+        const loaded = await readShowtime(showtime, token);
         performances = [loaded, ...performances];
       } catch (error) {
-        // An event that is no longer published cannot be read.
+        // Without its performance, a row still shows the title and the date that the order has.
         if (problemOf(error).status !== 404) throw error;
       }
     };
-    if (navigator.onLine) await Promise.all([...new Set(recent.map(({ showtime }) => showtime))].map(loadOne));
+    await Promise.all([...new Set(recent.map(({ showtime }) => showtime))].map(loadOne));
   }
 
   const load = () =>

@@ -3,7 +3,7 @@ import { client, given, type Schemas } from '$lib/api/client';
 import { allKept, bearer, forget, holdToken, keep, knownAs, noteCredit, ofHold, ofOrder } from '$lib/api/kept';
 import { now } from '$lib/api/now.svelte';
 import { codeOf } from '$lib/api/pictures';
-import { lostReason, type Problem, problemOf, read } from '$lib/api/problem';
+import { isFinal, lostReason, type Problem, problemOf, read } from '$lib/api/problem';
 import { previewRefundAmount } from '$lib/api/refunds.svelte';
 import { dayShort, lastDay, time } from '$lib/i18n/format';
 import { hasOnlyLines, lineName, linesOf, showsLines } from '$domain/order-lines/lines';
@@ -12,6 +12,7 @@ import { brandOf, inLanguage } from '$lib/components/brand.svelte';
 import { inWords } from '$domain/showtimes/rows';
 import { dropTicket } from '$domain/offline/keep-offline';
 import { forgetReceived, keepReceived } from '$shop/my-tickets/received-tickets';
+import { isPublished, readEvent, readShowtime, readVenue } from '$shop/showtimes/records';
 import { currentItems, packagesIn } from '$domain/orders/items';
 import { putAside } from './store-offline';
 import { isRefused, replaceDeadToken } from './tokens';
@@ -39,6 +40,8 @@ export class OpenOrder {
   /** Each ticket's code and each season ticket's card as SVG. */
   codes: Record<string, string> = $state({});
   problem: Problem | undefined = $state.raw();
+  /** Why a performance, its event or its venue is missing. The other performances are shown all the same. */
+  performanceProblem: Problem | undefined = $state.raw();
   /** When the order was stored, if it comes from the service worker. */
   keptAt: string | undefined = $state();
   /** Empty for an order that is opened by its buyer's proved address. */
@@ -59,6 +62,10 @@ export class OpenOrder {
   instead: Record<string, Schemas['Money'] | undefined> = $state({});
   readonly offers = new Offers();
   private holderToken = '';
+  /** Whether the last read of the order or ticket was refused for good. */
+  private isRefusedForGood = false;
+  /** The tickets and season tickets whose codes were refused for good. */
+  private refusedCodes: Record<string, boolean> = {};
   private readonly openedAs = knownAs();
 
   readonly items = $derived.by(() => (this.order ? currentItems(this.order) : []));
@@ -100,18 +107,27 @@ export class OpenOrder {
     return this.lone ? bearer(this.holderToken) : holdToken(this.token);
   }
 
-  /** Whether the order is about to change by itself, or a code is still missing. */
+  /** Whether all of the order's performances have public pages, to which a link may lead. */
+  get isPublished(): boolean {
+    const { performances, events } = this;
+    return !this.performanceProblem && performances.every((showtime) => isPublished(showtime, events[showtime.event]));
+  }
+
+  /** Whether the order is about to change by itself, or something is missing that another read may bring. */
   get isUnsettled(): boolean {
-    const { order } = this;
+    const { order, performanceProblem } = this;
+    if (lostReason(this.problem) === 'lost-sale') return true;
+    if (this.isRefusedForGood) return false;
+    const awaitsCode = (id: string) => !this.codes[id] && !this.refusedCodes[id];
     return (
       order?.state === 'pending' ||
       this.isExchangePending ||
       !!order?.additions?.some(({ state }) => state === 'pending') ||
       !!order?.tickets.some(({ resale }) => resale === 'wanted_back') ||
       !!order?.refunds.some(({ state, to_pay_out }) => (state === 'pending' && !to_pay_out) || state === 'sent') ||
-      this.valid.some((one) => this.needsCode(one) && !this.codes[one.id] && (this.lone ?? !one.holder)) ||
-      this.seasonTickets.some(({ id, card }) => card.code && !this.codes[id]) ||
-      lostReason(this.problem) === 'lost-sale'
+      this.valid.some((one) => this.needsCode(one) && awaitsCode(one.id) && (this.lone ?? !one.holder)) ||
+      this.seasonTickets.some(({ id, card }) => card.code && awaitsCode(id)) ||
+      (!!performanceProblem && !isFinal(performanceProblem))
     );
   }
 
@@ -188,8 +204,10 @@ export class OpenOrder {
     this.holderToken = holderToken;
     try {
       await (this.ticketId && holderToken ? this.loadPassed(this.ticketId) : this.loadOrder());
+      this.isRefusedForGood = false;
     } catch (error) {
       const refused = problemOf(error);
+      this.isRefusedForGood = isFinal(refused);
       // The ticket was transferred to somebody else, maybe while it was shown here.
       if (this.ticketId && refused.status === 409) {
         this.lone = undefined;
@@ -197,7 +215,7 @@ export class OpenOrder {
         this.dropCode(this.ticketId);
       }
       // Tickets that are on the screen stay there, for the door.
-      if (!(this.order ?? this.lone) || (lostReason(refused) && !this.valid.length))
+      if (!(this.order ?? this.lone) || (this.isRefusedForGood && !this.valid.length))
         this.problem = refused.code === 'token-missing' ? { code: 'not-found', status: 404 } : refused;
     }
   };
@@ -274,10 +292,8 @@ export class OpenOrder {
     this.remember(data);
     const shown = (this.ticketId ? [...this.items, ...this.tickets] : this.items).map(({ showtime }) => showtime);
     if (hasOnlyLines(data)) shown.push(...linesOf(data).flatMap(({ showtime }) => showtime ?? []));
-    // A season has too many dates to ask for one after another, and its card must not wait for them.
-    if (data.season_tickets?.length)
-      await Promise.all([this.loadCards(), ...shown.map((id) => this.loadPerformance(id))]);
-    else for (const id of shown) await this.loadPerformance(id);
+    // A season's card must not wait for its many dates.
+    await Promise.all([this.loadCards(), this.loadPerformances(shown)]);
     await Promise.all([this.loadCodes(data.tickets), this.loadOptions(data), this.loadHouse(data.organization)]);
     this.loadExtras();
     await this.loadInstead(data);
@@ -294,30 +310,40 @@ export class OpenOrder {
       delete this.codes[current.id];
       current = await readTicket(current.replaced_by, headers);
     }
-    const { organization, title } = await this.loadPerformance(current.showtime, true);
-    [this.lone, this.problem] = [current, undefined];
+    await this.loadPerformances([current.showtime], true);
+    this.lone = current;
+    this.problem = undefined;
     const showtime = this.showtimes[current.showtime];
-    if (current.state === 'valid' && showtime) {
-      const show = { showtime: showtime.id, title, startsAt: showtime.starts_at, zone: showtime.zone ?? 'UTC' };
-      if (!this.isSignedOut) keepReceived({ ticket: id, token: this.holderToken, ...show });
-    } else this.forgetReceived();
-    await Promise.all([this.loadCodes([current]), this.loadHouse(organization)]);
+    const event = showtime && this.events[showtime.event];
+    if (current.state !== 'valid') this.forgetReceived();
+    else if (event && !this.isSignedOut) {
+      const show = { showtime: showtime.id, title: event.title, startsAt: showtime.starts_at };
+      keepReceived({ ticket: id, token: this.holderToken, ...show, zone: showtime.zone ?? 'UTC' });
+    }
+    await Promise.all([this.loadCodes([current]), event && this.loadHouse(event.organization)]);
     // The link names the first ticket, so the whole chain is needed without a network too.
     void putAside(this, [...replaced, current]);
   }
 
-  private async loadPerformance(id: string, again = false): Promise<Schemas['Event']> {
-    const showtime =
-      (!again && this.showtimes[id]) ||
-      (await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: id } } })));
-    const { event, venue } = showtime;
-    const found =
-      (!again && this.events[event]) ||
-      (await given(client.GET('/api/v1/events/{event}', { params: { path: { event } } })));
-    [this.showtimes[id], this.events[event]] = [showtime, found];
-    if (venue)
-      this.venues[venue] ??= await given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue } } }));
-    return found;
+  /** With `again`, performances and events that are already known are read anew. */
+  private async loadPerformances(ids: string[], again = false): Promise<void> {
+    const problems: Problem[] = [];
+    const loadOne = (id: string) =>
+      this.loadPerformance(id, again).catch((error: unknown) => problems.push(problemOf(error)));
+    const distinct = ids.filter((id, index) => ids.indexOf(id) === index);
+    // A season has too many dates to ask for one after another. Other orders read a shared event or venue only once.
+    if (this.order?.season_tickets?.length) await Promise.all(distinct.map(loadOne));
+    else for (const id of distinct) await loadOne(id);
+    this.performanceProblem = problems.find((problem) => !isFinal(problem)) ?? problems[0];
+  }
+
+  private async loadPerformance(id: string, again: boolean): Promise<void> {
+    const token = (this.ticketId && this.holderToken) || this.token;
+    const showtime = (!again && this.showtimes[id]) || (await readShowtime(id, token));
+    const event = (!again && this.events[showtime.event]) || (await readEvent(showtime.event, token));
+    this.showtimes[id] = showtime;
+    this.events[showtime.event] = event;
+    if (showtime.venue) this.venues[showtime.venue] ??= await readVenue(showtime.venue, token);
   }
 
   private async loadSeason({ id: order, season_tickets, tickets }: Order): Promise<void> {
@@ -338,7 +364,17 @@ export class OpenOrder {
 
   private async loadCards(): Promise<void> {
     const missing = this.seasonTickets.filter(({ id, card }) => card.code && !this.codes[id]);
-    await Promise.allSettled(missing.map(async ({ id }) => (this.codes[id] = await codeOf(id, this.headers))));
+    await Promise.allSettled(missing.map(({ id }) => this.loadCode(id)));
+  }
+
+  /** Throws only if another attempt may succeed. A code is refused if it is somebody else's by now, for example. */
+  private async loadCode(id: string): Promise<void> {
+    try {
+      this.codes[id] = await codeOf(id, this.headers);
+    } catch (error) {
+      this.refusedCodes[id] = isFinal(problemOf(error));
+      if (!this.refusedCodes[id]) throw error;
+    }
   }
 
   private loadExtras(): void {
@@ -388,10 +424,10 @@ export class OpenOrder {
     for (const { id, state } of tickets.filter((ticket) => this.needsCode(ticket))) {
       if (state !== 'valid' || this.codes[id]) continue;
       try {
-        this.codes[id] = await codeOf(id, this.headers);
-      } catch (error) {
-        // 409 means that the code is somebody else's. Otherwise there is no network, and the number has to do.
-        if (problemOf(error).status !== 409) return;
+        await this.loadCode(id);
+      } catch {
+        // There is no network, so the ticket's number has to do.
+        return;
       }
     }
   }

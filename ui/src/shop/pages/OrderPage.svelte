@@ -6,7 +6,7 @@
   import { cluster } from '$lib/api/clock';
   import { follow } from '$lib/api/follow';
   import { ofOrder, ticketTokenIn, tokenIn } from '$lib/api/kept';
-  import { lostReason } from '$lib/api/problem';
+  import { isFinal, lostReason, type Problem } from '$lib/api/problem';
   import { localZone } from '$lib/i18n/format';
   import { hasMailServer } from '$lib/i18n/words.svelte';
   import { t } from 'texts:order';
@@ -65,6 +65,12 @@
   const hasChoice = $derived(performances.some((showtime) => open.allows('choice', showtime)));
   const headline = $derived(order && changes?.headline(order, hasChoice));
   const heading = $derived(headingOf(open, headline?.title));
+  /** Where the buyer of an order that has ended can start over. */
+  const startOverLink = $derived.by(() => {
+    if (!first || !open.isPublished) return home();
+    if (packages[0]) return seatsLink(packages[0][0]);
+    return open.hasSeveral ? home() : seatsLink(first.id);
+  });
   $effect(() => void (event && wear(event.organization)));
   printOn('whole', () => event?.images?.[0]);
 
@@ -114,6 +120,9 @@
     {again}
   />{/snippet}
 {#snippet refunds(order: Schemas['Order'])}<OrderRefundList {open} {order} {zone} />{/snippet}
+{#snippet missingPerformance(cause: Problem)}
+  <ProblemBox problem={isFinal(cause) ? { ...cause, code: 'order.performance' } : cause} retry={load} />
+{/snippet}
 
 <Title text={ticketId && event ? event.title : changing && changes ? changes.t('change.title') : heading} />
 {#if problem}
@@ -202,12 +211,21 @@
     </div>
   </section>
   <div class="wrap body">
+    {#if open.performanceProblem && !open.keptAt}{@render missingPerformance(open.performanceProblem)}{/if}
     <OrderShowtimeNotices {open} {zone} onrefunded={showRefunded} />
     {#if ticketId}<SingleTicketView {open} showtime={first} bind:isTransferred />
     {:else if order}
-      {@render progress(order, packages[0] ? seatsLink(packages[0][0]) : open.hasSeveral ? home() : `/s/${first.id}`)}
+      {@render progress(order, startOverLink)}
       <OrderView {open} {order} {zone} onrefunded={showRefunded} />
     {/if}
+  </div>
+{:else if open.performanceProblem}
+  <div class="wrap unknown">
+    <h1>{t('problem.title')}</h1>
+    {#if order}
+      <p class="say" data-reference><Filled text={t('order.reference')} reference={order.booking_reference} /></p>
+    {/if}
+    {@render missingPerformance(open.performanceProblem)}
   </div>
 {:else}
   <div class="skeleton wrap" aria-hidden="true">

@@ -1,16 +1,17 @@
 //! What a page about a showtime says of it: what is played, when and where.
 import { wear } from '$lib/components/brand.svelte';
-import { client, given, type Schemas } from '$lib/api/client';
+import type { Schemas } from '$lib/api/client';
+import { readEvent, readShowtime, readVenue } from './records';
 
 export type Show = { showtime: Schemas['Showtime']; event: Schemas['Event']; venue: Schemas['Venue'] | undefined };
 
 /** Reads it, and has the page look like its organization's. */
-export async function readShow(id: string): Promise<Show> {
-  const showtime = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: id } } }));
+export async function readShow(id: string, holderToken?: string): Promise<Show> {
+  const showtime = await readShowtime(id, holderToken);
   const [event, venue] = await Promise.all([
-    given(client.GET('/api/v1/events/{event}', { params: { path: { event: showtime.event } } })),
+    readEvent(showtime.event, holderToken),
     // Without it the page says where by the name of the event alone.
-    showtime.venue ? given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue: showtime.venue } } })).catch(() => undefined) : undefined,
+    showtime.venue ? readVenue(showtime.venue, holderToken).catch(() => undefined) : undefined,
   ]);
   void wear(event.organization);
   return { showtime, event, venue };

@@ -10,8 +10,8 @@ import SubscriptionTerms from './SubscriptionTerms.svelte';
 export type HeldSeason = ReturnType<typeof describeHeld>;
 
 /** The result describes any hold of this subscription, because holding again may bring other seats and dates. */
-export async function loadHeld(id: string): Promise<(hold: Schemas['Hold']) => HeldSeason> {
-  const offer = await readOffer(id);
+export async function loadHeld(id: string, token: string): Promise<(hold: Schemas['Hold']) => HeldSeason> {
+  const offer = await readOffer(id, token);
   return (hold) => describeHeld(offer, hold);
 }
 
