@@ -51,7 +51,7 @@ jobs:
         run: |
           find /unused -mindepth 2 -delete
           df -h .
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           # The upgrade test builds the last release from its commit.
           fetch-depth: 0
@@ -63,7 +63,7 @@ jobs:
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       # Without llvm-tools, packages are not profile-guided.
       - run: rustup component add rustfmt clippy llvm-tools
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - uses: mamba-org/setup-micromamba@v3
