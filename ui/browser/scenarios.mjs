@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 const FILES = {
   'buying.mjs': 'buying',
   'my-tickets.mjs': 'afterBuying',
+  'unpublished.mjs': 'unpublished',
   'own-shop.mjs': 'ownShop',
   'basket.mjs': 'basket',
   'slow-buyer.mjs': 'slowBuyer',
@@ -77,6 +78,7 @@ const FILES = {
   'venues.mjs': 'venues',
   'plan.mjs': 'plans',
   'people.mjs': 'people',
+  'given-access.mjs': 'givenAccess',
   'webhooks.mjs': 'webhooks',
   'outages.mjs': 'outages',
   'services.mjs': 'services',
