@@ -31,6 +31,38 @@ async function importStatement(page, { number }) {
   await page.locator('[data-credit]').getByText('€10.00 is still to be paid').waitFor();
 }
 
+function chooseFile(page, name, lines) {
+  const buffer = Buffer.from(`${lines.join('\n')}\n`);
+  return page.getByLabel('Choose files').setInputFiles({ name, mimeType: 'text/csv', buffer });
+}
+
+/** One line has a dollar sign beside its amount, and euros in its column. */
+async function importTwoCurrencies(page) {
+  const lines = ['Date;Text;Amount;Currency', '2024-04-08;Paint;-5.00;EUR', '2024-04-09;Gift;$48.00;EUR'];
+  await chooseFile(page, 'currencies.csv', lines);
+  await page.getByText('Line 3 has USD beside its amount, but its column says EUR.').waitFor();
+  assert.ok(await button(page, 'Import 1 credit').isDisabled());
+  await page.getByLabel('The one in the column (EUR)').check();
+  await page.locator('[data-preview]').getByText('€48.00').first().waitFor();
+  await look(page, 'bank-currency');
+  await button(page, 'Import 1 credit').click();
+  await page.locator('[data-imported]', { hasText: 'currencies.csv' }).getByText('1 new credit imported').waitFor();
+}
+
+/** The running balance jumps between the two days. */
+async function importWithGap(page) {
+  const lines = ['Date;Text;Amount;Balance', '2024-05-22;Glue;-5.00;3660.00', '2024-05-07;Paint;-5.00;995.00'];
+  const warning = /missing entries for \D*8\b.*2024 – \D*21\b.*2024/;
+  await chooseFile(page, 'gap.csv', lines);
+  await page.locator('[data-preview] [data-gaps]').getByText(warning).waitFor();
+  await look(page, 'bank-gap');
+  const sending = page.waitForRequest(/\/bank-statements\?/);
+  await button(page, 'Import').click();
+  const { searchParams } = new URL((await sending).url());
+  assert.ok(!searchParams.has('from') && !searchParams.has('until'), 'staff have not vouched for a period');
+  await page.locator('[data-imported] [data-gaps]').getByText(warning).waitFor();
+}
+
 async function findAndWriteOff(page, { number }) {
   const [dialog, row] = [page.getByRole('dialog'), page.locator(`[data-invoice="${number}"]`)];
   await nav(page, 'Invoices');
@@ -72,6 +104,10 @@ export const invoicePayments = (demo) => ({
       const page = await clerk(demo, '/admin/bank', owner);
       await importStatement(page, invoice);
       await findAndWriteOff(page, invoice);
+
+      await page.goto(`${demo.url}/admin/bank`);
+      await importTwoCurrencies(page);
+      await importWithGap(page);
 
       await page.goto(`${demo.url}/admin/reports`);
       await page.locator('[data-total] [data-column=written_off]').getByText('−€10.00').waitFor();

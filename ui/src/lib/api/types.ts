@@ -8263,6 +8263,14 @@ export interface components {
             recorded: boolean;
         };
         /** @description Exactly one of these fields must be given. */
+        /** @description A line that names two currencies. */
+        BankCurrencyConflict: {
+            /** @description The currency of the sign or code beside the amount. */
+            amount: string;
+            /** @description The currency in the line's own column, or in the heading of the amounts. */
+            column: string;
+            line: number;
+        };
         BankDecisionBody: {
             /** @description Marks the credit as unrelated to tickets. */
             ignore?: boolean | null;
@@ -8339,10 +8347,11 @@ export interface components {
             text: string;
             why?: components["schemas"]["BankCreditReason"] | null;
         };
-        /** @description What the file leaves open. It is imported only when both are answered. */
+        /** @description What the file leaves open. It is imported only when all of this is answered. */
         BankQuestions: {
             /** @description A date that could have the day or the month first. Answer with `date_order`. */
             ambiguous_date?: string | null;
+            conflicting_currency?: components["schemas"]["BankCurrencyConflict"] | null;
             /** @description The lines that could be money in or money out. Answer with `outgoing`. */
             unsigned_lines: number[];
         };
@@ -8361,7 +8370,7 @@ export interface components {
             text: string;
         };
         /** @enum {string} */
-        BankWarningKind: "title_line" | "balance_line" | "header_line" | "note_line" | "duplicate_line" | "unused_column" | "guessed_column" | "unsigned_amounts" | "skipped_file" | "debits_by_balance" | "ambiguous_dates" | "unknown_status" | "other_account" | "doubtful_line" | "unlikely_date";
+        BankWarningKind: "title_line" | "balance_line" | "header_line" | "note_line" | "duplicate_line" | "unused_column" | "guessed_column" | "unsigned_amounts" | "skipped_file" | "debits_by_balance" | "ambiguous_dates" | "unknown_status" | "other_account" | "doubtful_line" | "unlikely_date" | "conflicting_currency" | "gap";
         /** @description Lets Usher choose the best seats. */
         BestBody: {
             /**
@@ -17749,6 +17758,8 @@ export interface components {
         "customer-2": string;
         /** @description For a file with an `ambiguous_date` */
         date_order: "day_first" | "month_first";
+        /** @description For a file with a `conflicting_currency`: which of the two counts */
+        currency_from: "amount" | "column";
         /** @description ID of the device */
         device: string;
         /** @description The buyer's whole e-mail address */
@@ -18808,6 +18819,8 @@ export interface operations {
                 outgoing?: components["parameters"]["outgoing"];
                 /** @description For a file with an `ambiguous_date` */
                 date_order?: components["parameters"]["date_order"];
+                /** @description For a file with a `conflicting_currency`: which of the two counts */
+                currency_from?: components["parameters"]["currency_from"];
                 /** @description The first day that the file covers, if that is before its first entry */
                 from?: components["parameters"]["from-2"];
                 /** @description The last day that it covers, if that is after its last entry */
@@ -18848,6 +18861,8 @@ export interface operations {
                 outgoing?: components["parameters"]["outgoing"];
                 /** @description For a file with an `ambiguous_date` */
                 date_order?: components["parameters"]["date_order"];
+                /** @description For a file with a `conflicting_currency`: which of the two counts */
+                currency_from?: components["parameters"]["currency_from"];
                 /** @description The first day that the file covers, if that is before its first entry */
                 from?: components["parameters"]["from-2"];
                 /** @description The last day that it covers, if that is after its last entry */

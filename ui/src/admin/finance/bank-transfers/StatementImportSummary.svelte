@@ -14,13 +14,16 @@
     'skipped_file',
     'debits_by_balance',
     'ambiguous_dates',
+    'conflicting_currency',
     'unlikely_date',
     'unknown_status',
     'other_account',
     'doubtful_line',
+    'gap',
   ];
   /** The preview has a question in place of these. */
-  const isAsked = (kind: Warning['kind']) => kind === 'unsigned_amounts' || kind === 'ambiguous_dates';
+  const isAsked = (kind: Warning['kind']) =>
+    kind === 'unsigned_amounts' || kind === 'ambiguous_dates' || kind === 'conflicting_currency';
   const OPEN_UP_TO = 10;
   const added = $derived(summary.credits - summary.known);
   const counts = $derived([
@@ -36,11 +39,16 @@
   ] as const);
   const risky = $derived(summary.warnings.filter(({ kind }) => RISKY.includes(kind)));
   const otherAccounts = $derived(risky.filter(({ kind }) => kind === 'other_account'));
-  const cautions = $derived(risky.filter(({ kind }) => kind !== 'other_account' && !isAsked(kind)));
+  const gaps = $derived(risky.filter(({ kind }) => kind === 'gap'));
+  const cautions = $derived(risky.filter(({ kind }) => kind !== 'other_account' && kind !== 'gap' && !isAsked(kind)));
   const unused = $derived(summary.warnings.filter(({ kind }) => !RISKY.includes(kind)));
+
+  /** `interval` is the first and the last day, as in `2026-05-08/2026-05-21`. */
+  const dayRange = (interval: string): string => [...new Set(interval.split('/'))].map(calendarDay).join(' – ');
 
   function describe({ kind, message, number, text }: Warning): string {
     if (kind === 'unlikely_date') text = calendarDay(text);
+    if (kind === 'gap') text = dayRange(text);
     // Only the server's sentence says why a file was skipped.
     if (kind === 'skipped_file' || isAsked(kind)) return message;
     return t(`bank.warning.${kind}`, { number: number ?? '', text: text || '–' });
@@ -55,6 +63,12 @@
   <div class="note bad" data-other-account>
     {#each otherAccounts as warning, n (n)}<p><strong>{describe(warning)}</strong></p>{/each}
     {#if isPreview}<p>{t('bank.preview.other_account')}</p>{/if}
+  </div>
+{/if}
+{#if gaps.length}
+  <div class="note warn" data-gaps>
+    {#each gaps as warning, n (n)}<p><strong>{describe(warning)}</strong></p>{/each}
+    <p>{t('bank.gap.advice')}</p>
   </div>
 {/if}
 <p>

@@ -51,7 +51,9 @@
   const summary = $derived(isCurrent ? preview?.summary : undefined);
   const asksCharset = $derived(!!preview?.charset && !preview.charset.chosen);
   const isInDoubt = $derived(
-    !!preview?.questions.ambiguous_date || (!!preview?.questions.unsigned_lines.length && !answers.outgoing),
+    !!preview?.questions.ambiguous_date ||
+      !!preview?.questions.conflicting_currency ||
+      (!!preview?.questions.unsigned_lines.length && !answers.outgoing),
   );
   const added = $derived(summary ? summary.credits - summary.known : 0);
   const foreign = $derived(preview?.lines.filter(({ amount }) => amount.currency !== currency) ?? []);

@@ -1,4 +1,4 @@
-<!-- Asks what a statement leaves open: whether its dates begin with the day, and which way its money went. -->
+<!-- Asks what a statement leaves open: the order of its dates, the currency of its amounts, and which way its money went. -->
 <script lang="ts">
   import type { Schemas } from '$lib/api/client';
   import { money } from '$lib/i18n/format';
@@ -11,7 +11,11 @@
   /** `preview` is the one without answers, which still has all the questions and lines. */
   let { preview, onanswer }: { preview: Schemas['BankPreview']; onanswer: (answers: Answers) => void } = $props();
   const id = $props.id();
-  const { ambiguous_date: date, unsigned_lines: unsigned } = $derived(preview.questions);
+  const {
+    ambiguous_date: date,
+    conflicting_currency: conflict,
+    unsigned_lines: unsigned,
+  } = $derived(preview.questions);
   const lines = $derived(new Map(preview.lines.map((line) => [line.line, line])));
   let direction: 'in' | 'mixed' | undefined = $state();
   let outgoing: number[] = $state([]);
@@ -39,6 +43,25 @@
           }}
         />
         {t(`bank.ask.date.${order}`)}
+      </label>
+    {/each}
+  </fieldset>
+{/if}
+{#if conflict}
+  <fieldset data-question="currency">
+    <legend>
+      {t('bank.ask.currency', { line: conflict.line, amount: conflict.amount, column: conflict.column })}
+    </legend>
+    {#each ['amount', 'column'] as const as source (source)}
+      <label class="check">
+        <input
+          type="radio"
+          name="{id}-currency"
+          onchange={() => {
+            onanswer({ currency_from: source });
+          }}
+        />
+        {t(`bank.ask.currency.${source}`, { currency: conflict[source] })}
       </label>
     {/each}
   </fieldset>

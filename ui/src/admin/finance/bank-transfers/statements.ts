@@ -7,7 +7,9 @@ import { credentials } from '$admin/shared/session/session.svelte';
 export const MEGABYTES_MAX = 10;
 
 /** What staff have said about a file. `roles` is a column mapping to try instead of the saved or recognised one. */
-export type Answers = Partial<Record<'charset' | 'roles' | 'outgoing' | 'date_order' | 'from' | 'until', string>>;
+export type Answers = Partial<
+  Record<'charset' | 'roles' | 'outgoing' | 'date_order' | 'currency_from' | 'from' | 'until', string>
+>;
 
 /** Is told which share of the file has been sent, from 0 to 1. */
 type OnProgress = (share: number) => void;
