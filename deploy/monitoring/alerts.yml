@@ -8,8 +8,8 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }}: no node that can be reached has a leader, so nothing is sold"
-          description: Start the missing nodes and check the network between them. Nothing is lost.
+          summary: "{{ $labels.job }}: no node that can be reached has a leader that can commit a write, so nothing is sold"
+          description: Start the missing nodes, and check their disks and the network between them. Nothing is lost.
 
       - alert: UsherNodeDown
         expr: up{job=~"usher.*"} == 0

@@ -5,7 +5,7 @@
   import { tell } from 'texts:admin';
   import Exact from '$lib/components/Exact.svelte';
 
-  let { problem, advice, retry }: { problem: Problem; advice?: string | undefined; retry?: () => void } = $props();
+  let { problem, advice, retry, unfolded = false }: { problem: Problem; advice?: string | undefined; retry?: () => void; unfolded?: boolean } = $props();
   /** This reason's first sentence is a better heading than its code's. */
   const own = $derived(problem.reason === 'gift-code-taken' ? toldInParts(problem) : []);
   const title = $derived(own[0] ?? (problem.reason === 'password-required' ? tell('refused.unchanged') : problem.status === 403 ? tell('refused.role') : (titleOf(problem) ?? tell('refused'))));
@@ -27,7 +27,7 @@
   {#if problem.seats?.length}<p><Exact text={problem.seats.map((seat) => seat.label).join(' · ')} /></p>{/if}
   {#if plainDetail(problem)}{@render errors()}
   {:else if problem.detail && problem.status && (namesField || (!problem.reason && !isTitleEnough) || problem.errors?.length)}
-    <details class="small" open={isOnlyExplanation}><summary>{tell('refused.details')}</summary><div lang="en">{#if problem.errors?.length}{@render errors()}{:else}<p>{problem.detail}</p>{/if}</div></details>
+    <details class="small" open={unfolded || isOnlyExplanation}><summary>{tell('refused.details')}</summary><div lang="en">{#if problem.errors?.length}{@render errors()}{:else}<p>{problem.detail}</p>{/if}</div></details>
   {/if}
   {#if retry}<button class="button small" type="button" onclick={retry}>{say('retry')}</button>{/if}
   {#if problem.request_id && problem.status >= 500}<p class="small dim">{say('request', { id: problem.request_id })}</p>{/if}

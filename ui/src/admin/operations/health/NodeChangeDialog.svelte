@@ -7,7 +7,9 @@
 
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
+  import type { Problem } from '$lib/api/problem';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
   import { t } from 'texts:admin-health';
 
   type Props = Proposal & { nodes: Schemas['NodeHealth'][]; reload: () => Promise<void>; onclose: () => void };
@@ -21,16 +23,16 @@
   );
   const isLeader = $derived(nodes.some(({ id, role }) => id === node && role === 'leader'));
 
-  function send(): Promise<unknown> {
+  function send(headers: Record<string, string>): Promise<unknown> {
     const params = { path: { node } };
-    if (action === 'add') return given(client.POST('/api/v1/cluster/nodes', { body: { address: node } }));
-    if (action === 'lead') return given(client.POST('/api/v1/cluster/leader', { body: { node } }));
-    if (action === 'promote') return given(client.POST('/api/v1/cluster/nodes/{node}/promote', { params }));
-    if (action === 'remove') return given(client.DELETE('/api/v1/cluster/nodes/{node}', { params }));
+    if (action === 'add') return given(client.POST('/api/v1/cluster/nodes', { headers, body: { address: node } }));
+    if (action === 'lead') return given(client.POST('/api/v1/cluster/leader', { headers, body: { node } }));
+    if (action === 'promote') return given(client.POST('/api/v1/cluster/nodes/{node}/promote', { params, headers }));
+    if (action === 'remove') return given(client.DELETE('/api/v1/cluster/nodes/{node}', { params, headers }));
     const body = { draining: action === 'drain' };
-    return given(client.PUT('/api/v1/cluster/nodes/{node}/draining', { params, body }));
+    return given(client.PUT('/api/v1/cluster/nodes/{node}/draining', { params, headers, body }));
   }
-  const run = () => send().then(reload).then(onclose);
+  const run = (headers: Record<string, string>) => send(headers).then(reload).then(onclose);
 </script>
 
 <ActionDialog title={t(`sure.${action}`, { node: name })} does={t(`node.${action}`)} {run} onno={onclose}>
@@ -40,4 +42,6 @@
     <p>{t(`sure.${action}.more`, { node: name, n: Math.floor(others.length / 2) + 1 })}</p>
   {/if}
   {#if action === 'remove' && isLeader}<p class="strong">{t('sure.remove.leader')}</p>{/if}
+  <!-- Only the server's sentence names the node that is down. -->
+  {#snippet refusal(problem: Problem)}<Refusal {problem} unfolded />{/snippet}
 </ActionDialog>
