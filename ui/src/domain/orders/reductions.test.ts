@@ -15,7 +15,3 @@ test('the savings of two schemes are one line', () => {
   const saving = { reason: 'membership', amount };
   expect(reductionLines({ reductions: [saving, saving] })).toEqual([{ name: 'Member’s saving', amount: '−€10.00' }]);
 });
-
-test('a receipt without reasons still shows its discount', () => {
-  expect(reductionLines({ discount: amount })).toEqual([{ name: 'Discount', amount: '−€5.00' }]);
-});

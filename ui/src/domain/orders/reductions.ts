@@ -4,19 +4,17 @@ import { money } from '$lib/i18n/format';
 import { sayIf } from '$lib/i18n/words.svelte';
 import { t } from 'texts:base';
 
-type Reduced = Pick<Schemas['Receipt'], 'reductions' | 'fees_waived'> & { discount?: Schemas['Money'] };
+type Reduced = Pick<Schemas['Receipt'], 'reductions' | 'fees_waived'>;
 /** Waived fees have an empty `amount`. */
 export type ReductionLine = { name: string; amount: string };
 
 export const reductionName = ({ reason, code }: Omit<Schemas['Reduction'], 'amount'>): string =>
   sayIf(`reduction.${reason}`, { code: code ?? '' })?.trim() ?? t('discount');
 
-export function reductionLines({ reductions, fees_waived, discount }: Reduced): ReductionLine[] {
-  // An order that was stored for offline use, or that an older node sends, has only the sum.
-  const all = reductions ?? (discount?.amount ? [{ reason: 'other', amount: discount }] : []);
+export function reductionLines({ reductions = [], fees_waived }: Reduced): ReductionLine[] {
   // The savings of two membership schemes have the same name.
   const sums = new Map<string, Schemas['Money']>();
-  for (const { amount, ...why } of all) {
+  for (const { amount, ...why } of reductions) {
     const name = reductionName(why);
     sums.set(name, { ...amount, amount: amount.amount + (sums.get(name)?.amount ?? 0) });
   }

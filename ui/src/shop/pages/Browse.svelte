@@ -97,8 +97,6 @@
 
   /** Some are printed on paper of their own, twice as wide: so many apart that no row of four, or of two, has a hole. */
   const onPaper = (event: Schemas['FoundEvent'], nth: number) => (nth % 5 === 4 && !filtered ? event.image?.colors : undefined);
-  /** During an upgrade, an older node gives no `path`. */
-  const pathOf = (event: Schemas['FoundEvent']) => event.path ?? `/e/${event.id}`;
   /** After a search by date, the event's page offers the date that its card shows. */
   const dateQuery = ({ next_showtime: next }: Schemas['FoundEvent']) => (next && get('from') ? `?date=${dayKey(next.starts_at, next.zone)}` : '');
   /** Why its best date cannot be booked, or else that few tickets are left over all dates. */
@@ -122,7 +120,7 @@
     <article class="wrap hero event pictured">
       <Poster image={lead.image!} sizes="(min-width: 44rem) 50vw, 100vw" eager />
       <div class="hero-text">
-        <h2 class="title show-title" style:--letters={letters(lead.title.map(({ text }) => text).join(''))}><a href={pathOf(lead)}>{@render pieces(lead.title)}</a></h2>
+        <h2 class="title show-title" style:--letters={letters(lead.title.map(({ text }) => text).join(''))}><a href={lead.path}>{@render pieces(lead.title)}</a></h2>
         <p class="say">{@render summary(lead)}</p>
         {#if next}<p><strong><Exact text={lead.timed_entry ? date(next.starts_at, next.zone, { weekday: 'long', day: 'numeric', month: 'long' }) : dayAndTime(next.starts_at, next.zone) + lastDay(next)} /></strong>{@render dates(lead)}<br />{@render where(lead)}{#if shortage(lead)}&nbsp;· {shortage(lead)}{/if}</p>{/if}
         <span class="button main" aria-hidden="true">{say(next && isOpen(next, now()) ? 'tickets.book' : 'next.details')}</span>
@@ -172,7 +170,7 @@
             <li class="event" class:paper={colors} style:--light={colors?.paper} style:--dark={colors?.dark_paper} style:--on-light={colors?.ink}>
               {#if event.image?.files?.length}<Poster image={{ ...event.image, alt: '' }} sizes={colors ? '(min-width: 56rem) 27vw, 100vw' : '(min-width: 56rem) 22vw, 45vw'} eager={!lead && i < 2} />{:else}<div class="poster blank" aria-hidden="true">{event.title.map(({ text }) => text).join('')}</div>{/if}
               <div>
-                <h2 class="title"><a href={pathOf(event) + dateQuery(event)}>{@render pieces(event.title)}</a></h2>
+                <h2 class="title"><a href={event.path + dateQuery(event)}>{@render pieces(event.title)}</a></h2>
                 {#if colors}<p>{@render summary(event)}</p>{/if}
                 {#if next}<p class="when">{dayShort(next.starts_at, next.zone)}{#if !event.timed_entry}, <Exact text={time(next.starts_at, next.zone)} />{lastDay(next)}{/if}{@render dates(event)}</p>{/if}
                 <p class="dim">{@render where(event)}</p>

@@ -4,6 +4,6 @@ import type { Schemas } from '$lib/api/client';
 export const isUnratedExtra = ({ offered, events, vat_rate }: Schemas['Extra']): boolean =>
   offered && events.length > 0 && typeof vat_rate !== 'number';
 
-/** The desk can sell a scheme that is not offered online. During an upgrade, an older node does not say either way. */
-export const isUnratedScheme = ({ price, vat_rate_chosen }: Partial<Schemas['MembershipScheme']>): boolean =>
-  !!price && vat_rate_chosen === false;
+/** The desk can sell a scheme that is not offered online. */
+export const isUnratedScheme = (scheme: Pick<Schemas['MembershipScheme'], 'price' | 'vat_rate_chosen'>): boolean =>
+  !!scheme.price && !scheme.vat_rate_chosen;

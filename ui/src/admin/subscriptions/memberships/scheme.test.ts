@@ -7,7 +7,7 @@ test('a scheme is the same after it has been through the form', () => {
   const { body, faults } = read({ vat: '7', discount: 'percent', value: '12,5', excluded: ['e'], types: ['t'] });
   expect(faults).toEqual([]);
   expect(body).toMatchObject({ price: { amount: 4_000 }, vat_rate: 700, discount: { basis_points: 1_250 } });
-  expect(readDraft(draftOf(body, 'GBP')).body).toEqual(body);
+  expect(readDraft(draftOf({ ...body, vat_rate_chosen: true }, 'GBP')).body).toEqual(body);
 });
 
 test('a scheme with a price needs a rate, which may be zero', () => {

@@ -38,13 +38,13 @@ function discountDraft({ discount }: Body): Pick<Draft, 'discount' | 'value'> {
   return { discount: discount?.amount ? 'amount' : 'fixed', value: textOf(money.amount, money.currency) };
 }
 
-export const draftOf = (scheme: Body & { vat_rate_chosen?: boolean }, usualCurrency: string): Draft => ({
+export const draftOf = (scheme: Body & { vat_rate_chosen: boolean }, usualCurrency: string): Draft => ({
   name: scheme.name,
   description: scheme.description ?? '',
   isSold: !!scheme.price,
   currency: (scheme.price ?? scheme.discount?.amount ?? scheme.discount?.fixed_price)?.currency ?? usualCurrency,
   price: scheme.price ? textOf(scheme.price.amount, scheme.price.currency) : '',
-  vat: scheme.vat_rate === undefined || scheme.vat_rate_chosen === false ? '' : rateText(scheme.vat_rate),
+  vat: scheme.vat_rate === undefined || !scheme.vat_rate_chosen ? '' : rateText(scheme.vat_rate),
   mayStopUnrated: !!scheme.offered && isUnratedScheme(scheme),
   months: String(scheme.months ?? 12),
   ...discountDraft(scheme),
@@ -58,7 +58,10 @@ export const draftOf = (scheme: Body & { vat_rate_chosen?: boolean }, usualCurre
   isOffered: scheme.offered ?? true,
 });
 
-export const emptyDraft = (currency: string): Draft => ({ ...draftOf({ name: '' }, currency), isSold: true });
+export const emptyDraft = (currency: string): Draft => ({
+  ...draftOf({ name: '', vat_rate_chosen: false }, currency),
+  isSold: true,
+});
 
 export const hasAllowance = ({ discount, types }: Draft): boolean => discount !== 'none' || types.length > 0;
 
