@@ -71,11 +71,8 @@ pub struct Statement {
     pub doubtful: Vec<(Doubt, Credit)>,
     /// The IBANs or numbers of the accounts that the file is for, as far as it names them.
     pub accounts: BTreeSet<String>,
-    /// The days of all booked entries and closing balances.
-    pub days: BTreeSet<Date>,
-    /// The balance before the first entry, if the file has it.
-    pub opening: Option<Balance>,
-    pub closing: Option<Balance>,
+    /// The statements that the file consists of, in file order. Days may be missing between two of them.
+    pub parts: Vec<Part>,
     /// The lines that were read as credits although nothing in the file says which way their money went.
     pub unsigned_lines: BTreeSet<usize>,
     /// The number of entries skipped because they are not incoming payments: debits and zero amounts.
@@ -88,6 +85,19 @@ pub struct Statement {
     pub notices: Vec<Notice>,
     /// How the columns of a CSV file were read. In an archive, these are the columns of its first CSV file.
     pub columns: Option<Columns>,
+}
+
+/// One of the statements in a file: a file of an archive, a message of MT940 or CAMT, or the lines of a CSV file up to
+/// a jump in its balance.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Part {
+    /// The IBAN or number of the account, if the statement names one.
+    pub account: Option<String>,
+    /// The days of its booked entries and closing balances.
+    pub days: BTreeSet<Date>,
+    /// The balance before its first entry, if the file has that.
+    pub opening: Option<Balance>,
+    pub closing: Option<Balance>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -106,6 +116,17 @@ pub struct Choices {
     pub mapping: Option<ColumnMapping>,
     /// For a CSV file in which no date shows it.
     pub date_order: Option<DateOrder>,
+    /// For a CSV file that has a [`Notice::ConflictingCurrency`].
+    pub currency_source: Option<CurrencySource>,
+}
+
+/// Which currency counts if a line of a CSV file names two.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum CurrencySource {
+    /// The sign or code beside the amount.
+    Amount,
+    /// The column for the currency, or the heading of the amounts.
+    Column,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -239,6 +260,7 @@ fn read_text(
 ) -> Result<(), Error> {
     let format = decoding::format(text);
     builder.set_format(format);
+    builder.start_part();
     match format {
         Format::Camt => camt::read(text, currency, details, builder),
         Format::Csv => csv::read(text, currency, choices, builder),

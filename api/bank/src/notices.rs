@@ -19,6 +19,9 @@ pub enum Notice {
     DebitsByBalance,
     /// No date shows whether the day or the month comes first. `text` is the first such date.
     AmbiguousDates { line: usize, text: String },
+    /// A credit that has one currency beside its amount and another in its column. Until staff have chosen, it is read
+    /// in the first.
+    ConflictingCurrency { line: usize, beside_amount: String, in_column: String },
     /// A credit whose status does not say that the money has arrived. It counts as pending.
     UnknownStatus { line: usize, status: String },
     /// A file in an archive that was not read, with one English sentence that says why.
@@ -75,6 +78,9 @@ impl fmt::Display for Notice {
             ),
             Self::AmbiguousDates { line, text } => {
                 write!(f, "Dates such as \"{text}\" in line {line} could have the day or the month first.")
+            }
+            Self::ConflictingCurrency { line, beside_amount, in_column } => {
+                write!(f, "The amount in line {line} is marked as {beside_amount}, but its column says {in_column}.")
             }
             Self::UnknownStatus { line, status } => write!(
                 f,

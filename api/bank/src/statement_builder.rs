@@ -8,8 +8,8 @@ use crate::entry_error::EntryError;
 use crate::identity::Identities;
 use crate::references::{self, Evidence, reference};
 use crate::{
-    Balance, Columns, Credit, Date, Doubt, ENTRIES_MAX, Error, Format, Notice, PAYER_CHARS_MAX, SkipCause, Statement,
-    TEXT_CHARS_MAX, UnreadableEntry,
+    Balance, Columns, Credit, Date, Doubt, ENTRIES_MAX, Error, Format, Notice, PAYER_CHARS_MAX, Part, SkipCause,
+    Statement, TEXT_CHARS_MAX, UnreadableEntry,
 };
 
 /// An entry is reported as unreadable if the fields that are searched for references total more bytes than this. For
@@ -19,7 +19,7 @@ const TEXT_BYTES_MAX: usize = 64 << 10;
 const REFERENCES_KEPT: usize = 21;
 /// The most characters of a file's value to quote in an error message.
 const QUOTED_MAX: usize = 40;
-const BANK_REFERENCE_CHARS_MAX: usize = 64;
+pub(crate) const BANK_REFERENCE_CHARS_MAX: usize = 64;
 
 pub(crate) type ParsedEntry = Result<Entry, EntryError>;
 
@@ -73,6 +73,8 @@ struct ArchiveState {
 
 pub(crate) struct StatementBuilder<'a> {
     statement: Statement,
+    /// The part that is being read.
+    part: Part,
     identities: Identities,
     archive: ArchiveState,
     decimals: &'a dyn Fn(&str) -> Option<u8>,
@@ -93,7 +95,7 @@ pub(crate) fn excerpt(value: &str) -> String {
     one_line(truncate_chars(value, QUOTED_MAX))
 }
 
-fn truncate_chars(text: &str, chars: usize) -> &str {
+pub(crate) fn truncate_chars(text: &str, chars: usize) -> &str {
     text.char_indices().nth(chars).and_then(|(end, _)| text.get(..end)).unwrap_or(text).trim_end()
 }
 
@@ -151,9 +153,7 @@ impl<'a> StatementBuilder<'a> {
             credits: Vec::new(),
             doubtful: Vec::new(),
             accounts: BTreeSet::new(),
-            days: BTreeSet::new(),
-            opening: None,
-            closing: None,
+            parts: Vec::new(),
             unsigned_lines: BTreeSet::new(),
             debits: 0,
             pending: 0,
@@ -161,7 +161,13 @@ impl<'a> StatementBuilder<'a> {
             notices: Vec::new(),
             columns: None,
         };
-        Self { statement, identities: Identities::default(), archive: ArchiveState::default(), decimals }
+        Self {
+            statement,
+            part: Part::default(),
+            identities: Identities::default(),
+            archive: ArchiveState::default(),
+            decimals,
+        }
     }
 
     /// An archive has the format of its first file.
@@ -175,23 +181,57 @@ impl<'a> StatementBuilder<'a> {
         self.statement.columns.get_or_insert(columns);
     }
 
-    /// Notes an account that the file is for. A name cannot be compared, and is left out.
+    /// Begins the next statement in the file. A statement without any day says nothing, and is left out.
+    pub(crate) fn start_part(&mut self) {
+        let part = std::mem::take(&mut self.part);
+        if !part.days.is_empty() {
+            self.statement.parts.push(part);
+        }
+    }
+
+    /// Like [`Self::start_part`], for the same account.
+    pub(crate) fn continue_in_new_part(&mut self) {
+        let account = self.part.account.clone();
+        self.start_part();
+        self.part.account = account;
+    }
+
+    /// Notes an account that the current part is for. A name cannot be compared, and is left out.
     pub(crate) fn add_account(&mut self, account: &str) {
-        self.statement.accounts.extend(crate::iban(account).ok().or_else(|| crate::accounts::account_number(account)));
+        let Some(account) = crate::iban(account).ok().or_else(|| crate::accounts::account_number(account)) else {
+            return;
+        };
+        // A CSV file can mix the lines of several accounts, and is then for none of them in particular.
+        let is_mixed =
+            self.statement.format == Format::Csv && self.statement.accounts.iter().any(|other| *other != account);
+        self.part.account = (!is_mixed).then(|| account.clone());
+        self.statement.accounts.insert(account);
     }
 
     pub(crate) fn add_day(&mut self, day: Option<Date>) {
-        self.statement.days.extend(day);
+        self.part.days.extend(day);
     }
 
-    /// Keeps the earliest opening balance.
+    /// Keeps the earliest opening balance of the current part.
     pub(crate) fn add_opening(&mut self, balance: Option<Balance>) {
-        self.statement.opening = self.statement.opening.into_iter().chain(balance).min_by_key(|one| one.day);
+        self.part.opening = self.part.opening.into_iter().chain(balance).min_by_key(|one| one.day);
     }
 
-    /// Keeps the latest closing balance.
+    /// Keeps the latest closing balance of the current part.
     pub(crate) fn add_closing(&mut self, balance: Option<Balance>) {
-        self.statement.closing = self.statement.closing.into_iter().chain(balance).max_by_key(|one| one.day);
+        self.part.closing = self.part.closing.into_iter().chain(balance).max_by_key(|one| one.day);
+    }
+
+    /// Divides the current part into these runs of days, each given by its opening and its closing balance.
+    pub(crate) fn split_part(&mut self, runs: &[(Balance, Balance)]) {
+        for (nth, (opening, closing)) in runs.iter().enumerate() {
+            let next_day = runs.get(nth + 1).map(|(next_opening, _)| next_opening.day);
+            let later_days = next_day.map_or_default(|day| self.part.days.split_off(&day));
+            self.add_opening(Some(*opening));
+            self.add_closing(Some(*closing));
+            self.continue_in_new_part();
+            self.part.days = later_days;
+        }
     }
 
     pub(crate) fn add_unsigned(&mut self, lines: &[usize]) {
@@ -280,6 +320,7 @@ impl<'a> StatementBuilder<'a> {
 
     fn credit(&mut self, line: usize, payment: RawPayment) -> Result<Credit, EntryError> {
         let text = text_with_references(&payment.text, &payment.other_fields)?;
+        self.add_day(Some(payment.booked));
         let currency = payment.currency;
         let decimals = (self.decimals)(&currency).ok_or_else(|| EntryError::UnknownCurrency(quoted(&currency)))?;
         let amount = amounts::minor_units(payment.amount, decimals)
@@ -319,7 +360,8 @@ impl<'a> StatementBuilder<'a> {
         Ok(credit)
     }
 
-    pub(crate) fn finish(self) -> Statement {
+    pub(crate) fn finish(mut self) -> Statement {
+        self.start_part();
         self.statement
     }
 }

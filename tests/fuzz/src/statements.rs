@@ -12,7 +12,7 @@ const ALLOCATED_BYTES_MAX: usize = 256 << 20;
 
 pub(crate) fn statement(bytes: &[u8]) {
     let mapping = ColumnMapping { roles: vec![Some(Role::Date), Some(Role::Text), None, Some(Role::Amount)] };
-    let choices = Choices { charset: Some("windows-1252".into()), mapping: Some(mapping), date_order: None };
+    let choices = Choices { charset: Some("windows-1252".into()), mapping: Some(mapping), ..Choices::default() };
     let outcomes = within(ALLOCATED_BYTES_MAX, || {
         [bank::read(bytes, "EUR", |_| Some(2)), bank::read_with(bytes, "EUR", &|_| Some(2), &choices)]
     });

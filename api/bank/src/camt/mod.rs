@@ -9,7 +9,9 @@ use self::xml::Element;
 use crate::amounts::{self, Millionths};
 use crate::dates::{self, DateOrder};
 use crate::entry_error::EntryError;
-use crate::statement_builder::{Entry, RawPayment, StatementBuilder, Supplement, quoted, too_many_entries};
+use crate::statement_builder::{
+    BANK_REFERENCE_CHARS_MAX, Entry, RawPayment, StatementBuilder, Supplement, quoted, too_many_entries, truncate_chars,
+};
 use crate::{Balance, Date, Doubt, ENTRIES_MAX, Error};
 
 const DATE_PATHS: [&str; 4] = ["BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"];
@@ -122,6 +124,10 @@ pub(crate) fn read(
 ) -> Result<(), Error> {
     let mut used: HashMap<Total, usize> = HashMap::new();
     xml::for_each_entry(text, |line, entry| {
+        // Each statement of a document names its account first.
+        if &*entry.name == "Acct" {
+            builder.start_part();
+        }
         builder.add_account(entry.first_text(&["Id/IBAN", "Id/Othr/Id"]));
         builder.add_day(booked_day(entry));
         match entry.first_text(&BALANCE_TYPE_PATHS) {
@@ -196,7 +202,8 @@ impl BookedEntry {
         let currency =
             amounts::currency(code, default_currency).ok_or_else(|| EntryError::NotACurrency(quoted(code)))?;
         let value_date = dates::parse(entry.first_text(&["ValDt/Dt", "ValDt/DtTm"]), DateOrder::DayFirst);
-        let bank_reference = entry.first_text(&["AcctSvcrRef"]).to_owned();
+        // Every transfer of a batch gets a copy of the reference.
+        let bank_reference = truncate_chars(entry.first_text(&["AcctSvcrRef"]), BANK_REFERENCE_CHARS_MAX).to_owned();
         Ok(Self { date, value_date, bank_reference, sign, amount: sign * amount, currency, doubt: None })
     }
 

@@ -1,7 +1,9 @@
 //! Interprets the lines of a bank's CSV export. There is no list of banks: columns are recognised by their names
 //! (`vocabulary`, `header`), and date and number formats are detected from the whole file (`conventions`). `records`
-//! splits the text, `guessing` judges columns by their values, and `preview` describes them for staff.
+//! splits the text, `balances` follows the running balance, `guessing` judges columns by their values, and `preview`
+//! describes them for staff.
 
+mod balances;
 mod conventions;
 mod guessing;
 mod header;
@@ -17,7 +19,7 @@ use crate::amounts::{self, Millionths, RawAmount};
 use crate::decoding::{ADVICE, LineCounter};
 use crate::entry_error::EntryError;
 use crate::statement_builder::{Entry, ParsedEntry, RawPayment, StatementBuilder, Supplement, excerpt, quoted};
-use crate::{Balance, Choices, Columns, Date, Doubt, Error, Notice, Role, SkipCause, dates};
+use crate::{Balance, Choices, Columns, CurrencySource, Date, Doubt, Error, Notice, Role, SkipCause, dates};
 
 struct Table<'a> {
     header: Header,
@@ -25,6 +27,7 @@ struct Table<'a> {
     separator: char,
     /// The currency for lines that do not name one.
     currency: &'a str,
+    currency_source: Option<CurrencySource>,
     /// The number of the last line that has a date, or 0 if there is none.
     last_dated_line: usize,
     /// The line number of the last record, if the file does not end with a line break and so may be truncated.
@@ -79,16 +82,21 @@ pub(crate) fn read(
         conventions,
         separator: splitter.separator,
         currency: &currency,
+        currency_source: choices.currency_source,
         last_dated_line: records.iter().rfind(|record| header.is_dated(record)).map_or(0, |record| record.line),
         unterminated_line: records.last().map(|record| record.line).filter(|_| !text.ends_with(['\r', '\n'])),
         header,
     };
-    let (opening, closing) = table.balances(&records).unzip();
-    builder.add_opening(opening.filter(|_| table.conventions.unsigned_lines.is_empty()));
-    builder.add_closing(closing);
     let mut rest = records.as_slice();
     while let Some((record, following)) = rest.split_first() {
         rest = table.add_entry(record, following, builder)?;
+    }
+    let runs = balances::runs(&records.iter().filter_map(|record| table.step(record)).collect::<Vec<_>>());
+    if table.conventions.unsigned_lines.is_empty() {
+        builder.split_part(&runs);
+    } else if let [(_, closing)] = runs[..] {
+        // The direction of the oldest entry is unknown, and so is the balance before that entry.
+        builder.add_closing(Some(closing));
     }
     other_table.map_or(Ok(()), |record| builder.add(record.line, Err(EntryError::OtherTable)))
 }
@@ -176,16 +184,6 @@ impl Table<'_> {
         Some((Balance { day, amount: after - self.amount(record).ok()? + debit }, Balance { day, amount: after }))
     }
 
-    /// The opening and the closing balance, if each entry leads to the next one, from the top or from the bottom.
-    fn balances(&self, records: &[Record]) -> Option<(Balance, Balance)> {
-        let in_file: Vec<_> = records.iter().filter_map(|record| self.step(record)).collect();
-        let reversed: Vec<_> = in_file.iter().rev().copied().collect();
-        let steps = [in_file, reversed].into_iter().find(|steps| {
-            steps.is_sorted_by(|(_, after), (before, _)| after.amount == before.amount && after.day <= before.day)
-        })?;
-        Some((steps.first()?.0, steps.last()?.1))
-    }
-
     fn is_batch_item(&self, record: &Record) -> bool {
         !is_blank(self.header.cell(record, Role::BatchItemAmount)) && self.header.amounts(record).next().is_none()
     }
@@ -243,6 +241,9 @@ impl Table<'_> {
         let Ok(Entry::Credit(mut payment)) = parsed else {
             return builder.add(record.line, parsed).map(|()| rest);
         };
+        if let Some(notice) = self.conflicting_currency(record) {
+            builder.notice(notice);
+        }
         if let Some(status) = unknown_status {
             builder.notice(Notice::UnknownStatus { line: record.line, status });
             return builder.add(record.line, Ok(Entry::Pending)).map(|()| rest);
@@ -408,19 +409,35 @@ impl Table<'_> {
         Ok(if is_incoming.ok_or_else(unclear)? { amount } else { -amount })
     }
 
-    fn currency(&self, record: &Record) -> Result<String, EntryError> {
-        let beside_amount =
-            self.header.amounts(record).find_map(|cell| RawAmount::parse(cell, self.currency)?.currency);
+    /// The currency that the line's own cell or the heading of the amounts names, if there is one.
+    fn column_currency(&self, record: &Record) -> Result<Option<String>, EntryError> {
         let cell = self.header.cell(record, Role::Currency);
         // "Valuta" means the currency in Dutch, but the value date in German.
-        let is_named =
-            self.header.currency().is_none() && !is_blank(cell) && !cell.contains(|c: char| c.is_ascii_digit());
-        match beside_amount {
+        if self.header.currency().is_some() || is_blank(cell) || cell.contains(|c: char| c.is_ascii_digit()) {
+            return Ok(self.header.currency().map(str::to_owned));
+        }
+        amounts::currency(cell, self.currency).map(Some).ok_or_else(|| EntryError::NotACurrency(quoted(cell)))
+    }
+
+    /// The currency beside the amount. A dollar sign means the column's kind of dollar.
+    fn amount_currency(&self, record: &Record, column_currency: Option<&str>) -> Option<String> {
+        let default_currency = column_currency.unwrap_or(self.currency);
+        self.header.amounts(record).find_map(|cell| RawAmount::parse(cell, default_currency)?.currency)
+    }
+
+    fn conflicting_currency(&self, record: &Record) -> Option<Notice> {
+        let in_column = self.column_currency(record).ok().flatten().filter(|_| self.currency_source.is_none())?;
+        let beside_amount = self.amount_currency(record, Some(&in_column)).filter(|other| *other != in_column)?;
+        Some(Notice::ConflictingCurrency { line: record.line, beside_amount, in_column })
+    }
+
+    fn currency(&self, record: &Record) -> Result<String, EntryError> {
+        let in_column = self.column_currency(record);
+        let named_in_column = in_column.as_ref().ok().and_then(Option::as_deref);
+        let is_column_chosen = named_in_column.is_some() && self.currency_source == Some(CurrencySource::Column);
+        match self.amount_currency(record, named_in_column).filter(|_| !is_column_chosen) {
             Some(currency) => Ok(currency),
-            None if is_named => {
-                amounts::currency(cell, self.currency).ok_or_else(|| EntryError::NotACurrency(quoted(cell)))
-            }
-            None => Ok(self.currency.to_owned()),
+            None => Ok(in_column?.unwrap_or_else(|| self.currency.to_owned())),
         }
     }
 

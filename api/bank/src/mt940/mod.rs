@@ -12,6 +12,8 @@ use crate::{Balance, Date, Doubt, Error};
 
 /// Only these start a field, since a wrapped text can also begin a line with something like `:12:`.
 const TAGS: &str = "13 13D 20 21 25 25P 28 28C 28D 34F 60 60F 60M 61 62 62F 62M 64 65 86 90C 90D NS";
+/// A credit with more lines is reported as unreadable. The standard allows six in a field, and banks write a few dozen.
+const LINES_MAX: usize = 10_000;
 
 struct Field<'a> {
     line: usize,
@@ -57,7 +59,9 @@ fn fields(text: &str) -> impl Iterator<Item = Field<'_>> {
         let mut field = Field { line, tag, lines: vec![first] };
         let continues = |line: &str| split_tag(line).is_none() && line.trim() != "-" && !line.starts_with("-}");
         while let Some((_, more)) = lines.next_if(|(_, line)| continues(line)) {
-            field.lines.push(more);
+            if field.lines.len() <= LINES_MAX {
+                field.lines.push(more);
+            }
         }
         Some(field)
     })
@@ -78,6 +82,7 @@ pub(crate) fn read(text: &str, default_currency: &str, builder: &mut StatementBu
                 }
                 let code = field.first_line().get(7..10).and_then(|code| amounts::currency(code, default_currency));
                 currency = code.unwrap_or(currency);
+                builder.continue_in_new_part();
                 builder.add_opening(balance(field.first_line()));
             }
             "62" | "62F" | "62M" => {
@@ -88,15 +93,22 @@ pub(crate) fn read(text: &str, default_currency: &str, builder: &mut StatementBu
             "25" | "25P" => {
                 // The IBAN can follow a BIC, and be followed by the currency.
                 let account = field.first_line().rsplit('/').next().unwrap_or_default();
+                builder.start_part();
                 builder.add_account(account.trim_end_matches(default_currency));
             }
             "61" => {
                 let mut details = Vec::new();
                 while let Some(more) = fields.next_if(|next| matches!(next.tag, "86" | "NS")) {
-                    details.extend(more.lines);
+                    if details.len() <= LINES_MAX {
+                        details.extend(more.lines);
+                    }
                 }
-                let entry = if is_interim { Ok(Entry::Pending) } else { entry(&field, &details, &currency) };
-                builder.add(field.line, entry)?;
+                if is_interim {
+                    builder.add(field.line, Ok(Entry::Pending))?;
+                } else {
+                    builder.add_day(StatementLine::parse(field.first_line()).map(|line| line.booked));
+                    builder.add(field.line, entry(&field, &details, &currency))?;
+                }
             }
             _ => {}
         }
@@ -157,6 +169,9 @@ fn entry(field: &Field, details: &[&str], currency: &str) -> ParsedEntry {
     let Details { payer, iban, mut text, mut other_fields, is_return } = Details::parse(details);
     if line.mark.starts_with('D') {
         return Ok(Entry::Debit);
+    }
+    if field.lines.len().max(details.len()) > LINES_MAX {
+        return Err(EntryError::TextTooLong);
     }
     // RTI is SWIFT's transaction type for a returned item.
     let is_returned = line.mark.starts_with("RD") || is_return || line.rest.get(1..4) == Some("RTI");

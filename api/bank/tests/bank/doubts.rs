@@ -20,7 +20,11 @@ fn untidy_tables_give_their_credits_and_debits() {
             (vec![4_000, 6_000], 1, Vec::new()),
             "{file}"
         );
-        assert_eq!(statement.days.last().unwrap().to_string(), "2026-11-04", "{file}");
+        assert_eq!(
+            statement.parts.iter().flat_map(|part| &part.days).max().unwrap().to_string(),
+            "2026-11-04",
+            "{file}"
+        );
     }
 }
 
@@ -43,7 +47,7 @@ fn reversals_and_returns_are_kept_apart() {
          :61:2611161116RC40,00NTRFNONREF\n:62F:C261130EUR20,00\n-"
     ));
     assert!(mt940.accounts.contains(IBAN));
-    assert_eq!(mt940.days.last().unwrap().to_string(), "2026-11-30");
+    assert_eq!(mt940.parts.iter().flat_map(|part| &part.days).max().unwrap().to_string(), "2026-11-30");
     let csv =
         read("Datum;Buchungstext;Verwendungszweck;Betrag\n16.11.2026;Retoure;a;60,00\n16.11.2026;Storno;b;-40,00\n");
     for statement in [mt940, csv] {

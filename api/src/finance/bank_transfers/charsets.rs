@@ -4,7 +4,7 @@
 use booking::command::SetColumnMapping;
 use booking::finance::bank_transfers::statements::ColumnMapping;
 use booking::ids::OrganizationId;
-use booking::{Added, State, rules_version};
+use booking::{Added, State};
 use itertools::Itertools as _;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -63,7 +63,7 @@ impl CharsetJson {
         let possible = if chosen.is_some_and(|label| saved.contains(&label)) { &saved[..] } else { &OFFERED };
         let alike = possible.iter().copied().filter(|label| read(label) == chosen.and_then(read));
         let charsets: Vec<&str> = chosen.into_iter().chain(alike).unique().collect();
-        let is_new = chosen.is_some() && charsets != saved && state.follows(rules_version::BANK_CHARSETS);
+        let is_new = chosen.is_some() && charsets != saved;
         let charsets = Added(Some(charsets.into_iter().map(Box::from).collect()));
         let mapping = ColumnMapping { charsets, ..ColumnMapping::default() };
         let reading = |label: &str| Some(ReadingJson { charset: label.to_owned(), sample: read(label)?.into_owned() });

@@ -9,6 +9,7 @@ pub(crate) mod corrections;
 pub(crate) mod credits;
 mod doubts;
 pub(crate) mod invoice_numbers;
+mod periods;
 mod planning;
 mod questions;
 mod reading;

@@ -1,13 +1,13 @@
-//! What staff must say before a statement is booked, because the file does not: which way the money went, and whether
-//! the day or the month comes first.
+//! What staff must say before a statement is booked, because the file does not: which way the money went, whether the
+//! day or the month comes first, and which of two currencies is meant.
 
-use booking::finance::bank_transfers::periods::StatementPeriod;
 use documents::time;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
+use super::periods::StatedDays;
 use super::planning::Line;
 use crate::http::problem::{Kind, Problem};
 
@@ -17,6 +17,25 @@ use crate::http::problem::{Kind, Problem};
 pub(crate) enum DateOrderJson {
     DayFirst,
     MonthFirst,
+}
+
+#[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = BankCurrencySource)]
+pub(crate) enum CurrencySourceJson {
+    Amount,
+    Column,
+}
+
+/// A line that names two currencies.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = BankCurrencyConflict)]
+pub(super) struct CurrencyConflictJson {
+    pub(super) line: usize,
+    /// The currency of the sign or code beside the amount.
+    pub(super) amount: String,
+    /// The currency in the line's own column, or in the heading of the amounts.
+    pub(super) column: String,
 }
 
 #[derive(Debug, Default, Deserialize, IntoParams)]
@@ -32,6 +51,9 @@ pub(crate) struct Answers {
     /// For a file with an `ambiguous_date`
     #[param(inline)]
     date_order: Option<DateOrderJson>,
+    /// For a file with a `conflicting_currency`: which of the two counts
+    #[param(inline)]
+    currency_from: Option<CurrencySourceJson>,
     /// The first day that the file covers, if that is before its first entry
     #[param(format = Date)]
     from: Option<String>,
@@ -40,7 +62,7 @@ pub(crate) struct Answers {
     until: Option<String>,
 }
 
-/// What the file leaves open. It is imported only when both are answered.
+/// What the file leaves open. It is imported only when all of this is answered.
 #[derive(Debug, Default, Serialize, ToSchema)]
 #[schema(as = BankQuestions)]
 pub(super) struct QuestionsJson {
@@ -49,6 +71,9 @@ pub(super) struct QuestionsJson {
     /// A date that could have the day or the month first. Answer with `date_order`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) ambiguous_date: Option<String>,
+    /// The first line that names two currencies. Answer with `currency_from`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) conflicting_currency: Option<CurrencyConflictJson>,
 }
 
 impl Answers {
@@ -56,6 +81,13 @@ impl Answers {
         self.date_order.map(|order| match order {
             DateOrderJson::DayFirst => bank::DateOrder::DayFirst,
             DateOrderJson::MonthFirst => bank::DateOrder::MonthFirst,
+        })
+    }
+
+    pub(super) fn currency_source(&self) -> Option<bank::CurrencySource> {
+        self.currency_from.map(|source| match source {
+            CurrencySourceJson::Amount => bank::CurrencySource::Amount,
+            CurrencySourceJson::Column => bank::CurrencySource::Column,
         })
     }
 
@@ -78,6 +110,11 @@ impl Answers {
     pub(super) fn check(&self, questions: &QuestionsJson) -> Result<(), Problem> {
         let detail = if let Some(date) = &questions.ambiguous_date {
             format!("\"{date}\" could have the day or the month first: send `date_order=day_first` or `month_first`")
+        } else if let Some(CurrencyConflictJson { line, amount, column }) = &questions.conflicting_currency {
+            format!(
+                "line {line} has {amount} beside its amount but {column} in its column: send `currency_from=amount` or \
+                 `column`"
+            )
         } else if !questions.unsigned_lines.is_empty() && self.outgoing.is_none() {
             "the amounts have no signs: send `outgoing=none`, or the lines whose money left the account".to_owned()
         } else {
@@ -86,20 +123,13 @@ impl Answers {
         Err(Kind::Conflict.detail(detail).with_reason("statement-in-doubt"))
     }
 
-    /// Widens a file's period to the days that staff say it covers, but not beyond today.
-    pub(super) fn widen(&self, period: &mut Option<StatementPeriod>, today_ms: u64) -> Result<(), Problem> {
+    /// The days that staff say the file covers, but not beyond today.
+    pub(super) fn stated_days(&self, today_ms: u64) -> Result<StatedDays, Problem> {
         let day_ms = |name: &'static str, text: &Option<String>| {
             let day = text.as_deref().map(str::parse::<Date>).transpose();
             let day = day.map_err(|_| Problem::malformed("query", name, "expected a day such as 2026-12-31"))?;
             Ok::<_, Problem>(day.map(|day| time::day_start_ms(day, &TimeZone::UTC).min(today_ms)))
         };
-        let days = [day_ms("from", &self.from)?, day_ms("until", &self.until)?];
-        if let Some(period) = period {
-            for day_ms in days.into_iter().flatten() {
-                period.first_day_ms = period.first_day_ms.min(day_ms);
-                period.last_day_ms = period.last_day_ms.max(day_ms);
-            }
-        }
-        Ok(())
+        Ok(StatedDays { from_ms: day_ms("from", &self.from)?, until_ms: day_ms("until", &self.until)? })
     }
 }

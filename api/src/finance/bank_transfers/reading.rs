@@ -2,7 +2,7 @@
 
 use bank::{Notice, SkipCause};
 use booking::State;
-use booking::finance::bank_transfers::periods::StatementPeriod;
+use booking::finance::bank_transfers::periods::{StatementGap, StatementPeriod};
 use booking::finance::bank_transfers::statements::Doubt;
 use booking::ids::OrganizationId;
 use documents::money::decimal_places;
@@ -13,8 +13,9 @@ use utoipa::ToSchema;
 
 use super::charsets::{self, CharsetJson};
 use super::columns::{self, ColumnsJson, RoleJson};
+use super::periods::{self, StatedDays};
 use super::planning::{self, Line, LineBuilder};
-use super::questions::{Answers, QuestionsJson};
+use super::questions::{Answers, CurrencyConflictJson, QuestionsJson};
 use super::{credits, doubts};
 use crate::finance::books::accounting::zone_of;
 use crate::http::problem::Problem;
@@ -68,6 +69,10 @@ enum WarningKind {
     DoubtfulLine,
     /// The first credit whose date, in `text`, is far from today.
     UnlikelyDate,
+    /// The line's column says the currency in `text`, and its amount another.
+    ConflictingCurrency,
+    /// The file consists of statements that leave out the days in `text`, such as `2026-05-08/2026-05-21`.
+    Gap,
 }
 
 /// Something in the file that was left out or assumed.
@@ -89,6 +94,13 @@ impl WarningJson {
         let text = if iban.starts_with(char::is_alphabetic) { bank::grouped(iban) } else { iban.to_owned() };
         let message = format!("This statement is for the account {text}, which is not the one that buyers pay into.");
         Self { kind: WarningKind::OtherAccount, message, number: None, text }
+    }
+
+    fn gap(gap: StatementGap) -> Self {
+        let first_day = credits::day(gap.first_day_ms);
+        let last_day = credits::day(gap.last_day_ms);
+        let message = format!("The statements in this file leave a gap from {first_day} to {last_day}.");
+        Self { kind: WarningKind::Gap, message, number: None, text: format!("{first_day}/{last_day}") }
     }
 
     fn unlikely_date(credit: &bank::Credit) -> Self {
@@ -126,6 +138,9 @@ impl From<&Notice> for WarningJson {
             Notice::UnsignedAmounts => (WarningKind::UnsignedAmounts, None, ""),
             Notice::DebitsByBalance => (WarningKind::DebitsByBalance, None, ""),
             Notice::AmbiguousDates { line, text } => (WarningKind::AmbiguousDates, Some(*line), text.as_str()),
+            Notice::ConflictingCurrency { line, in_column, .. } => {
+                (WarningKind::ConflictingCurrency, Some(*line), in_column.as_str())
+            }
             Notice::UnknownStatus { line, status } => (WarningKind::UnknownStatus, Some(*line), status.as_str()),
             Notice::SkippedFile { name, .. } => (WarningKind::SkippedFile, None, name.as_str()),
         };
@@ -170,7 +185,8 @@ pub(super) struct Contents {
     pub(super) lines: Vec<Line>,
     pub(super) summary: ImportJson,
     pub(super) questions: QuestionsJson,
-    pub(super) period: Option<StatementPeriod>,
+    /// The days that the file covers, oldest first, with a gap between each two.
+    pub(super) periods: Vec<StatementPeriod>,
 }
 
 pub(super) struct Reading {
@@ -196,7 +212,12 @@ pub(super) fn read(
     let currency = super::account_currency(state, organization).to_string();
     let decimals = |code: &str| u8::try_from(decimal_places(code.parse().ok()?)).ok();
     let read_in = |charset: Option<&str>, mapping| {
-        let choices = bank::Choices { charset: charset.map(str::to_owned), mapping, date_order: answers.date_order() };
+        let choices = bank::Choices {
+            charset: charset.map(str::to_owned),
+            mapping,
+            date_order: answers.date_order(),
+            currency_source: answers.currency_source(),
+        };
         bank::read_with(file, &currency, &decimals, &choices)
     };
     let charset = bank::charset_sample(file).map(|sample| {
@@ -214,33 +235,19 @@ pub(super) fn read(
     let result = if mapping.is_some() { read_as(mapping) } else { recognised };
     let columns = columns_of(&result).or(fallback.as_ref()).map(|columns| ColumnsJson::new(columns, saved.is_some()));
     let today_ms = time::day_start_ms(time::date_of(now_ms, &zone_of(state, organization)), &TimeZone::UTC);
-    let mut result =
-        result.map(|statement| convert(state, organization, layout(&statement, file), statement, today_ms));
-    if let Ok(Contents { lines, summary, questions, period }) = &mut result {
+    let stated_days = answers.stated_days(today_ms)?;
+    let mut result = result
+        .map(|statement| convert(state, organization, layout(&statement, file), statement, stated_days, today_ms));
+    if let Ok(Contents { lines, summary, questions, periods }) = &mut result {
         summary.debits += answers.remove_outgoing(lines, questions)?;
         summary.credits = lines.len();
-        answers.widen(period, today_ms)?;
-        if let Some(period) = period {
+        for period in periods.iter() {
             planning::separate_repeats(state, organization, period, lines);
-            summary.from = Some(credits::day(period.first_day_ms));
-            summary.until = Some(credits::day(period.last_day_ms));
         }
+        summary.from = periods.first().map(|period| credits::day(period.first_day_ms));
+        summary.until = periods.last().map(|period| credits::day(period.last_day_ms));
     }
     Ok(Reading { result, columns, charset })
-}
-
-/// A day in the future is a mistake, which must not vouch for the months up to it.
-fn period(statement: &bank::Statement, today_ms: u64) -> Option<StatementPeriod> {
-    let days = statement.days.iter().copied().chain(statement.credits.iter().map(|credit| credit.booked));
-    let days_ms = days.filter_map(planning::day_ms).filter(|day_ms| *day_ms <= today_ms);
-    let amount =
-        |balance: Option<bank::Balance>| balance.filter(|_| statement.accounts.len() < 2)?.amount.try_into().ok();
-    Some(StatementPeriod {
-        first_day_ms: days_ms.clone().min()?,
-        last_day_ms: days_ms.max()?,
-        opening: amount(statement.opening),
-        closing: amount(statement.closing),
-    })
 }
 
 /// Identifies the kind of export. The result is stored with each credit.
@@ -270,24 +277,30 @@ fn convert(
     organization: OrganizationId,
     layout: u64,
     statement: bank::Statement,
+    stated_days: StatedDays,
     today_ms: u64,
 ) -> Contents {
-    let period = period(&statement, today_ms);
-    let bank::Statement { format, credits, doubtful, accounts, debits, pending, unreadable, mut notices, .. } =
-        statement;
-    let zone = zone_of(state, organization);
     let is_own = |iban: &String| {
         state.bank_account(organization).is_none_or(|account| bank::may_be_account(&account.iban, iban))
     };
-    let has_own_days = accounts.is_empty() || accounts.iter().any(is_own);
+    let periods = periods::covered(&statement, is_own, stated_days, today_ms);
+    let gaps = periods.array_windows().filter_map(|[earlier, later]| earlier.gap_before(later));
+    let bank::Statement { format, credits, doubtful, accounts, debits, pending, unreadable, mut notices, .. } =
+        statement;
+    let zone = zone_of(state, organization);
     notices.sort_by_key(|notice| matches!(notice, Notice::SkippedLine { .. }));
     let others = accounts.iter().filter(|iban| !is_own(iban));
     let is_far = |day_ms: u64| day_ms.abs_diff(state.now_ms()) > LIKELY_DATES_MS;
     let unlikely = credits.iter().find(|credit| planning::day_ms(credit.booked).is_some_and(is_far));
-    let warning_count = others.clone().count() + usize::from(unlikely.is_some()) + doubtful.len() + notices.len();
+    let warning_count = others.clone().count()
+        + gaps.clone().count()
+        + usize::from(unlikely.is_some())
+        + doubtful.len()
+        + notices.len();
     let warnings =
         others.map(|iban| WarningJson::other_account(iban)).chain(doubtful.iter().map(WarningJson::doubtful_line));
     let warnings = warnings
+        .chain(gaps.map(WarningJson::gap))
         .chain(unlikely.map(WarningJson::unlikely_date))
         .chain(notices.iter().map(WarningJson::from))
         .take(LISTED_WARNINGS_MAX)
@@ -311,6 +324,10 @@ fn convert(
     let unsigned = lines.iter().filter(|line| statement.unsigned_lines.contains(&line.number));
     let questions = QuestionsJson {
         unsigned_lines: unsigned.map(|line| line.number).collect(),
+        conflicting_currency: notices.iter().find_map(|notice| {
+            let Notice::ConflictingCurrency { line, beside_amount, in_column } = notice else { return None };
+            Some(CurrencyConflictJson { line: *line, amount: beside_amount.clone(), column: in_column.clone() })
+        }),
         ambiguous_date: notices
             .into_iter()
             .find_map(|notice| if let Notice::AmbiguousDates { text, .. } = notice { Some(text) } else { None }),
@@ -331,5 +348,5 @@ fn convert(
         warning_count,
         ..ImportJson::default()
     };
-    Contents { lines, summary, questions, period: period.filter(|_| has_own_days) }
+    Contents { lines, summary, questions, periods }
 }

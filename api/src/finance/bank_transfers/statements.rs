@@ -10,7 +10,7 @@ use booking::command::{ImportStatement, RecordStatementEnd};
 use booking::finance::bank_transfers::credits::{Credit, CreditState, CreditStatus};
 use booking::finance::bank_transfers::periods::StatementPeriod;
 use booking::ids::{CreditId, OrganizationId};
-use booking::{Added, State, rules_version};
+use booking::{Added, State};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -141,13 +141,12 @@ async fn record_period(
     app: &App,
     request: &WriteRequest,
     organization: OrganizationId,
-    period: Option<StatementPeriod>,
+    period: StatementPeriod,
 ) -> Result<Option<u64>, Problem> {
-    let is_new = |period: &StatementPeriod| !app.cluster.state().statement_periods(organization).contains(period);
-    let Some(period) = period.filter(is_new) else { return Ok(None) };
-    let is_kept = app.cluster.state().follows(rules_version::STATEMENT_PERIODS);
-    let command =
-        RecordStatementEnd { organization, day_ms: period.last_day_ms, period: Added(is_kept.then_some(period)) };
+    if app.cluster.state().statement_periods(organization).contains(&period) {
+        return Ok(None);
+    }
+    let command = RecordStatementEnd { organization, day_ms: period.last_day_ms, period: Added(Some(period)) };
     let result = app.cluster.propose(organization, request.command_request(idempotency::minted(), command)).await?;
     result.accepted()?;
     Ok(Some(result.index))
@@ -177,14 +176,16 @@ pub(crate) async fn import(
         let contents = reading.result.map_err(|error| Kind::RuleViolated.detail(error.to_string()))?;
         answers.check(&contents.questions).map(|()| (contents, reading.charset))
     };
-    let (Contents { lines, mut summary, period, .. }, charset) = app.finance.report_pool.run(work).await??;
+    let (Contents { lines, mut summary, periods, .. }, charset) = app.finance.report_pool.run(work).await??;
     if let Some(command) = charset.and_then(|charset| charset.to_remember) {
         // If the rules refuse it, staff are only asked again.
         Box::pin(app.cluster.propose(organization, request.command_request(idempotency::minted(), command))).await?;
     }
     let lines = Arc::new(lines);
-    let (imported, index) = Box::pin(import_lines(&app, &request, organization, &lines)).await?;
-    let index = Box::pin(record_period(&app, &request, organization, period)).await?.unwrap_or(index);
+    let (imported, mut index) = Box::pin(import_lines(&app, &request, organization, &lines)).await?;
+    for period in periods {
+        index = Box::pin(record_period(&app, &request, organization, period)).await?.unwrap_or(index);
+    }
     app.catch_up(index).await?;
     let state = State::clone(&app.cluster.state());
     count(&mut summary, &state, &lines, &imported);

@@ -249,3 +249,89 @@ async fn a_character_set_is_asked_for_again_when_a_letter_shows_that_the_answer_
     assert_eq!(shop.preview(file(b"B\xe4r")).await["lines"][0]["payer"], "Bär");
     assert_eq!(shop.preview(file(b"\xa3ukasz")).await["charset"]["chosen"], Value::Null);
 }
+
+/// An MT940 statement of May 2024 with one debit of 5.00 on its first day.
+fn mt940_of_may(first_day: u8, last_day: u8, opening: u32) -> String {
+    let closing = opening - 5;
+    format!(
+        ":20:1\n:25:DE02100100100006820101\n:60F:C2405{first_day:02}EUR{opening},00\n\
+         :61:2405{first_day:02}D5,00NTRFNONREF\n:62F:C2405{last_day:02}EUR{closing},00\n-\n"
+    )
+}
+
+/// The same as the content of a `Stmt` of CAMT.
+fn camt_of_may(first_day: u8, last_day: u8, opening: u32) -> String {
+    let balance = |code: &str, day: u8, amount: u32| {
+        format!(
+            "<Bal><Tp><CdOrPrtry><Cd>{code}</Cd></CdOrPrtry></Tp><Amt Ccy='EUR'>{amount}.00</Amt>\
+             <CdtDbtInd>CRDT</CdtDbtInd><Dt><Dt>2024-05-{day:02}</Dt></Dt></Bal>"
+        )
+    };
+    format!(
+        "<Acct><Id><IBAN>DE02100100100006820101</IBAN></Id></Acct>{}{}<Ntry><Amt Ccy='EUR'>5.00</Amt>\
+         <CdtDbtInd>DBIT</CdtDbtInd><Sts><Cd>BOOK</Cd></Sts><BookgDt><Dt>2024-05-{first_day:02}</Dt></BookgDt></Ntry>",
+        balance("OPBD", first_day, opening),
+        balance("CLBD", last_day, opening - 5)
+    )
+}
+
+#[tokio::test]
+async fn a_gap_between_the_statements_of_one_file_is_noticed_in_every_format() {
+    // The first statement closes with 995.00. The second opens with that, or with 2,670.00 more.
+    for (opening, expected) in [(995, json!([])), (3_665, json!([["gap", "2024-05-08/2024-05-21"]]))] {
+        let mt940 = [mt940_of_may(1, 7, 1_000), mt940_of_may(22, 31, opening)];
+        let camt = [camt_of_may(1, 7, 1_000), camt_of_may(22, 31, opening)];
+        let csv = format!(
+            "Date;Text;Amount;Balance\n2024-05-22;Glue;-5.00;{}.00\n2024-05-07;Paint;-5.00;995.00\n",
+            opening - 5
+        );
+        let files: [Vec<u8>; 5] = [
+            mt940.concat().into(),
+            archive(&[("a.sta", &mt940[1]), ("b.sta", &mt940[0])]),
+            camt_statement(&camt.join("</Stmt><Stmt>")).into(),
+            archive(&[("1.xml", &camt_statement(&camt[0])), ("2.xml", &camt_statement(&camt[1]))]),
+            csv.into(),
+        ];
+        for (nth, file) in files.into_iter().enumerate() {
+            let shop = Shop::open().await;
+            for _ in 0..2 {
+                let report = shop.import(file.clone()).await;
+                assert_eq!(fields(&report["warnings"], &["kind", "text"]), expected, "file {nth}");
+            }
+            let state = shop.node.cluster.state();
+            let gaps = state.statement_gaps(state.organizations().next().unwrap().id);
+            assert_eq!(gaps.len(), expected.as_array().unwrap().len(), "file {nth}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_export_of_only_the_credits_has_no_gap_where_the_balance_drops() {
+    let shop = Shop::open().await;
+    let file = "Date;Text;Amount;Balance\n2024-05-07;Grant;+5.00;995.00\n2024-05-22;Gift;+5.00;105.00\n";
+    let report = shop.import(file).await;
+    assert!(report["warnings"].as_array().unwrap().iter().all(|warning| warning["kind"] != "gap"), "{report}");
+}
+
+#[tokio::test]
+async fn two_currencies_in_one_line_are_asked_about() {
+    let shop = Shop::open().await;
+    let send = async |path: &str, file: &'static str| upload(&shop.node, &shop.node.key, path, file).await;
+    for file in [
+        "Date;Text;Amount;Currency\n2024-05-07;Paint;-5.00;EUR\n2024-05-08;Gift;$48.00;EUR\n",
+        "Date;Text;Amount (EUR)\n2024-05-07;Paint;-5.00\n2024-05-08;Gift;$48.00\n",
+    ] {
+        let question = &shop.preview(file).await["questions"]["conflicting_currency"];
+        assert_eq!(*question, json!({"line": 3, "amount": "USD", "column": "EUR"}));
+        assert_eq!(send("/bank-statements", file).await.expect(409)["reason"], "statement-in-doubt");
+        for (answer, currency) in [("column", "EUR"), ("amount", "USD")] {
+            let preview = send(&format!("/bank-statement-previews?currency_from={answer}"), file).await.expect(200);
+            assert_eq!(preview["lines"][0]["amount"], json!({"amount": 4_800, "currency": currency}));
+            assert_eq!(preview["questions"].get("conflicting_currency"), None);
+        }
+    }
+    let canadian =
+        shop.preview("Date;Text;Amount;Currency\n2024-05-07;Paint;-5.00;CAD\n2024-05-08;Gift;$48.00;CAD\n").await;
+    assert_eq!(canadian["questions"].get("conflicting_currency"), None);
+    assert_eq!(canadian["lines"][0]["amount"]["currency"], "CAD");
+}

@@ -47,7 +47,7 @@ const fn is_weekend(day_ms: u64) -> bool {
 
 impl StatementPeriod {
     /// The balances decide if both statements have them. Otherwise any weekday between the two is a gap.
-    fn gap_before(&self, next: &Self) -> Option<StatementGap> {
+    pub fn gap_before(&self, next: &Self) -> Option<StatementGap> {
         if next.first_day_ms <= self.last_day_ms {
             return None;
         }
