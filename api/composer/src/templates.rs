@@ -18,6 +18,10 @@ use crate::content::EmailContent;
 const FUEL: u64 = 100_000;
 /// The deepest nesting of conditions.
 const DEPTH_MAX: usize = 50;
+/// The most words and operator characters in one tag, and the most `elif` tags in one template. `minijinja` uses a stack
+/// frame for each of them, and a stack overflow would end the node.
+const TAG_TOKENS_MAX: usize = 300;
+const ELIFS_MAX: usize = 200;
 /// Rendering fails if the output exceeds this size, which is five times that of the longest HTML template.
 const OUTPUT_BYTES_MAX: usize = 512 * 1024;
 
@@ -189,6 +193,7 @@ const OPERATORS: &str = "=!<>()~";
 /// Rejects unknown variables, and any syntax beyond values and conditions.
 fn check_syntax(source: &str, values: &Values) -> Result<(), TemplateError> {
     let mut rest = source;
+    let mut elifs = 0;
     while let Some((tag, end)) = next_tag(&mut rest) {
         let is_statement = end == "%}";
         let mut inside = tag.trim_start_matches(['-', '+']).trim_start();
@@ -198,9 +203,20 @@ fn check_syntax(source: &str, values: &Values) -> Result<(), TemplateError> {
                 let why = format!("`{word}` cannot be used here, only if, elif, else and endif");
                 return Err(TemplateError::at(source, offset(source, tag), why));
             }
+            elifs += usize::from(word == "elif");
+            if elifs > ELIFS_MAX {
+                let why = format!("a template can have at most {ELIFS_MAX} `elif`");
+                return Err(TemplateError::at(source, offset(source, tag), why));
+            }
         }
+        let mut tokens = 0;
         while let Some(c) = inside.chars().next() {
             let here = offset(source, inside);
+            tokens += usize::from(!c.is_whitespace());
+            if tokens > TAG_TOKENS_MAX {
+                let why = format!("a tag can have at most {TAG_TOKENS_MAX} words and signs");
+                return Err(TemplateError::at(source, here, why));
+            }
             if c == '"' || c == '\'' {
                 inside = skip_string_literal(inside, c);
             } else if c.is_alphabetic() || c == '_' {
@@ -315,6 +331,21 @@ mod tests {
             [("a\n{{ event", 2), ("x\n{% if event %}\n\nx", 2), ("x\n{% endif %}", 2), ("{{ event event }}", 1)]
         {
             assert_eq!(render(source, &values(), false).unwrap_err().line, line, "{source}");
+        }
+    }
+
+    #[test]
+    fn long_chains_are_rejected_before_they_overflow_the_stack() {
+        let nots = |count| format!("{{{{ {}event }}}}", "not ".repeat(count));
+        let joins = |count| format!("{{{{ {}event }}}}", "event ~ ".repeat(count));
+        let elifs = |count| format!("{{% if reason %}}{}{{% endif %}}", "{% elif reason %}".repeat(count));
+        for longest in [nots(TAG_TOKENS_MAX - 1), joins(TAG_TOKENS_MAX / 2 - 1), elifs(ELIFS_MAX)] {
+            render(&longest, &values(), false).unwrap();
+        }
+        let calls = format!("{{{{ event{} }}}}", "()".repeat(50_000));
+        for source in [nots(25_000), joins(12_000), elifs(5_000), calls] {
+            let error = render(&source, &values(), false).unwrap_err();
+            assert!(error.why.contains("at most"), "{error}");
         }
     }
 

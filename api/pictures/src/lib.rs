@@ -32,8 +32,12 @@ pub use logos::{TransparentPicture, icon, transparent};
 const WIDTHS: [u32; 4] = [320, 640, 1_280, 1_920];
 /// Largest accepted pixel count, which covers high-end phone cameras.
 const PIXELS_MAX: u64 = 40_000_000;
-/// Memory limit for decoding: 40 million pixels of up to six bytes each.
-const DECODE_BYTES_MAX: u64 = 256 << 20;
+/// The most memory for the decoded pixels. A picture with 16 bits for each colour can therefore have fewer of them.
+const PIXEL_BYTES_MAX: u64 = 4 * PIXELS_MAX;
+/// The most memory for everything else that the decoder keeps, such as the colour profile.
+const METADATA_BYTES_MAX: u64 = 32 << 20;
+/// Smooth scaling takes 16 bytes for each pixel of the old width and the new height.
+const SMOOTH_SCALING_PIXELS_MAX: u64 = 10_000_000;
 /// JPEG qualities to try, best first. A noisy picture may exceed the size limit at the best quality.
 const QUALITIES: [u8; 3] = [82, 65, 40];
 
@@ -44,8 +48,8 @@ pub enum Error {
     UnsupportedFormat,
     #[error("cannot read the picture: {0}")]
     Decode(#[source] ImageError),
-    #[error("the picture is {width} × {height} pixels; the limit is {PIXELS_MAX} pixels in total")]
-    TooManyPixels { width: u32, height: u32 },
+    #[error("the picture is {width} × {height} pixels; the limit is {pixels_max} pixels in total")]
+    TooManyPixels { width: u32, height: u32, pixels_max: u64 },
     #[error(
         "the picture is {width} × {height} pixels; each side must have at least {side_min}, and neither can be more \
          than {ratio_max} times as long as the other"
@@ -72,6 +76,14 @@ impl Shape {
     pub const POSTER: Self = Self { side_min: 64, ratio_max: 4 };
     /// A name on one line is much wider than any poster.
     pub const LOGO: Self = Self { side_min: 24, ratio_max: 12 };
+
+    fn check(self, (width, height): (u32, u32)) -> Result<(), Error> {
+        let Self { side_min, ratio_max } = self;
+        if width.min(height) < side_min || width.max(height) > width.min(height) * ratio_max {
+            return Err(Error::UnusableDimensions { width, height, side_min, ratio_max });
+        }
+        Ok(())
+    }
 }
 
 /// A picture scaled to one width.
@@ -97,12 +109,9 @@ pub struct ProcessedPicture {
 /// Converts an upload to JPEG files of at most `file_bytes_max` bytes each. Fails if the upload is not a JPEG, PNG or
 /// WebP, has unusable dimensions, or cannot be compressed enough.
 pub fn process(bytes: &[u8], shape: Shape, file_bytes_max: usize) -> Result<ProcessedPicture, Error> {
+    shape.check(open(bytes)?.dimensions())?;
     let upright = decode(bytes)?;
-    let (width, height) = upright.dimensions();
-    let Shape { side_min, ratio_max } = shape;
-    if width.min(height) < side_min || width.max(height) > width.min(height) * ratio_max {
-        return Err(Error::UnusableDimensions { width, height, side_min, ratio_max });
-    }
+    let width = upright.width();
     let mut widths: Vec<u32> = WIDTHS.into_iter().filter(|w| *w < width).collect();
     if widths.len() < WIDTHS.len() {
         widths.push(width);
@@ -114,7 +123,11 @@ pub fn process(bytes: &[u8], shape: Shape, file_bytes_max: usize) -> Result<Proc
         let (width, height) = wider.dimensions();
         if to < width {
             let height = (u64::from(height) * u64::from(to)).div_ceil(u64::from(width)) as u32;
-            wider = imageops::resize(&wider, to, height, FilterType::Triangle);
+            wider = if u64::from(width) * u64::from(height) <= SMOOTH_SCALING_PIXELS_MAX {
+                imageops::resize(&wider, to, height, FilterType::Triangle)
+            } else {
+                imageops::thumbnail(&wider, to, height)
+            };
         }
         files.push(encode_jpeg(&wider, file_bytes_max)?);
     }
@@ -127,23 +140,29 @@ pub fn background(jpeg: &[u8]) -> Result<Background, Error> {
     decode(jpeg).map(|picture| Background::from_picture(&picture))
 }
 
-/// Decodes a picture within the size limits, and applies its orientation and colour profile. The result is RGB, or RGBA
-/// if the picture has an alpha channel.
-fn decode_with_alpha(bytes: &[u8]) -> Result<DynamicImage, Error> {
+/// Reads a picture's header. Fails if the pixels would exceed the size limits.
+fn open(bytes: &[u8]) -> Result<impl ImageDecoder, Error> {
     let mut reader =
         ImageReader::new(Cursor::new(bytes)).with_guessed_format().map_err(|error| Error::Decode(error.into()))?;
     if !matches!(reader.format(), Some(ImageFormat::Jpeg | ImageFormat::Png | ImageFormat::WebP)) {
         return Err(Error::UnsupportedFormat);
     }
     let mut limits = Limits::default();
-    limits.max_alloc = Some(DECODE_BYTES_MAX);
+    limits.max_alloc = Some(METADATA_BYTES_MAX);
     reader.limits(limits);
-    let mut decoder = reader.into_decoder().map_err(Error::Decode)?;
+    let decoder = reader.into_decoder().map_err(Error::Decode)?;
     let (width, height) = decoder.dimensions();
-    let pixels = u64::from(width) * u64::from(height);
-    if pixels > PIXELS_MAX {
-        return Err(Error::TooManyPixels { width, height });
+    let pixels_max = PIXELS_MAX.min(PIXEL_BYTES_MAX / u64::from(decoder.color_type().bytes_per_pixel()));
+    if u64::from(width) * u64::from(height) > pixels_max {
+        return Err(Error::TooManyPixels { width, height, pixels_max });
     }
+    Ok(decoder)
+}
+
+/// Decodes a picture within the size limits, and applies its orientation and colour profile. The result is RGB, or RGBA
+/// if the picture has an alpha channel.
+fn decode_with_alpha(bytes: &[u8]) -> Result<DynamicImage, Error> {
+    let mut decoder = open(bytes)?;
     let orientation = decoder.orientation().map_err(Error::Decode)?;
     let profile = decoder.icc_profile().ok().flatten();
     // An unreadable profile is ignored, and the colours stay as they are.
@@ -345,11 +364,17 @@ mod tests {
         assert!(error_for(&encoded(gradient(63, 100), ImageFormat::Png)).contains("63 × 100"));
         assert!(error_for(&encoded(gradient(401, 100), ImageFormat::Png)).contains("more than 4 times"));
         // A decompression bomb is rejected by the dimensions in its header.
-        let mut bomb = encoded(gradient(100, 100), ImageFormat::Png);
-        bomb[16..24].copy_from_slice(&[0, 0, 0x75, 0x30, 0, 0, 0x75, 0x30]);
-        let crc = crc32(&bomb[12..29]);
-        bomb[29..33].copy_from_slice(&crc.to_be_bytes());
-        assert!(error_for(&bomb).contains("30000 × 30000"), "{}", error_for(&bomb));
+        let bomb = |width: u32, height: u32, bits_per_colour: u8| {
+            let mut png = encoded(gradient(100, 100), ImageFormat::Png);
+            png[16..25]
+                .copy_from_slice(&[&width.to_be_bytes()[..], &height.to_be_bytes(), &[bits_per_colour]].concat());
+            let crc = crc32(&png[12..29]);
+            png[29..33].copy_from_slice(&crc.to_be_bytes());
+            error_for(&png)
+        };
+        assert!(bomb(30_000, 30_000, 8).contains("30000 × 30000 pixels; the limit is 40000000"));
+        assert!(bomb(6_000, 6_000, 16).contains("6000 × 6000 pixels; the limit is 26666666"));
+        assert!(bomb(1, 40_000_000, 8).contains("each side must have at least 64"));
     }
 
     fn crc32(bytes: &[u8]) -> u32 {

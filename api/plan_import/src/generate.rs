@@ -1,7 +1,9 @@
 //! Generates the plan of a simple hall: blocks of straight or curved rows, with aisles, numbering schemes and
 //! categories by row. Irregular plans must be drawn or imported from CSV instead.
 
-use booking::catalogue::plans::Plan;
+use std::collections::BTreeSet;
+
+use booking::catalogue::plans::{Plan, attribute};
 use booking::ids::{OrganizationId, PlanId, VenueId};
 use booking::limits;
 use serde::Deserialize;
@@ -305,9 +307,14 @@ impl HallBuilder {
             if from > to {
                 return Err(error_at(&format!("{pointer}/categories/{c}"), "the last row comes before the first"));
             }
-            self.add_category(&range.category, range.color.as_deref());
+            // Every seat gets a copy of the name.
+            let category = range.category.trim();
+            if let Some(detail) = import::too_long(category, limits::LABEL_CHARS_MAX) {
+                return Err(error_at(&format!("{pointer}/categories/{c}/category"), &detail));
+            }
+            self.add_category(category, range.color.as_deref());
             for slot in row_categories.iter_mut().take(to + 1).skip(from).filter(|slot| slot.is_none()) {
-                *slot = Some(range.category.clone());
+                *slot = Some(category.to_owned());
             }
         }
         let missing = row_categories.iter().position(Option::is_none).and_then(|r| labels.get(r));
@@ -390,6 +397,11 @@ fn apply_special_seats(block: &BlockBody, zone: &mut RawZone, pointer: &str) -> 
             let detail = format!("the block has no row {}", special.row);
             return Err(error_at(&format!("{pointer}/special/{i}/row"), &detail));
         }
+        let is_known = |attribute: &String| attribute::NAMES.iter().any(|(_, name)| name == attribute);
+        if let Some(a) = special.attributes.iter().position(|attribute| !is_known(attribute)) {
+            return Err(error_at(&format!("{pointer}/special/{i}/attributes/{a}"), "unknown attribute"));
+        }
+        let attributes: BTreeSet<&String> = special.attributes.iter().collect();
         for (s, number) in special.seats.iter().enumerate() {
             let row_parts = zone.rows.iter_mut().filter(|r| r.row_number.0 == special.row);
             let seat = row_parts.flat_map(|r| &mut r.seats).find(|seat| seat.seat_number.0 == *number);
@@ -397,11 +409,10 @@ fn apply_special_seats(block: &BlockBody, zone: &mut RawZone, pointer: &str) -> 
                 let detail = format!("row {} has no seat {number}", special.row);
                 error_at(&format!("{pointer}/special/{i}/seats/{s}"), &detail)
             })?;
-            for (a, attribute) in special.attributes.iter().enumerate() {
-                if !booking::catalogue::plans::attribute::NAMES.iter().any(|(_, name)| name == attribute) {
-                    return Err(error_at(&format!("{pointer}/special/{i}/attributes/{a}"), "unknown attribute"));
+            for &attribute in &attributes {
+                if !seat.attributes.contains(attribute) {
+                    seat.attributes.push(attribute.clone());
                 }
-                seat.attributes.push(attribute.clone());
             }
         }
     }
@@ -572,6 +583,7 @@ mod tests {
         assert_eq!(with("seat_gap", json!(-1)), "/sections/0/seat_gap");
         assert_eq!(with("categories", json!([{"category": "A", "to": "A"}])), "/sections/0/categories");
         assert_eq!(with("categories", json!([{"category": "A", "to": "X"}])), "/sections/0/categories/0/to");
+        assert_eq!(with("categories", json!([{"category": "A".repeat(65)}])), "/sections/0/categories/0/category");
         assert_eq!(
             with("special", json!([{"row": "A", "seats": ["9"], "attributes": []}])),
             "/sections/0/special/0/seats/0"

@@ -43,12 +43,15 @@ fn extra_json(extra: Extra) -> Box<str> {
     if extra.is_empty() { "".into() } else { Value::Object(extra).to_string().into() }
 }
 
+/// The error message for a text that has more than `max` characters.
+pub(crate) fn too_long(value: &str, max: usize) -> Option<String> {
+    value.chars().nth(max)?;
+    let start: String = value.chars().take(20).collect();
+    Some(format!("{start:?}… is too long: at most {max} characters are allowed"))
+}
+
 fn bounded(value: &str, pointer: &str, max: usize) -> Result<Box<str>, PlanError> {
-    if value.chars().count() > max {
-        let start: String = value.chars().take(20).collect();
-        return Err(plan_error(pointer, &format!("{start:?}… is too long: at most {max} characters are allowed")));
-    }
-    Ok(value.into())
+    too_long(value, max).map_or_else(|| Ok(value.into()), |detail| Err(plan_error(pointer, &detail)))
 }
 
 /// The ids in use, each with the last numeric suffix given to a duplicate of it.
@@ -125,9 +128,9 @@ pub struct ParsedPlan(Plan);
 
 impl ParsedPlan {
     /// A copy of a plan in which the areas have these capacities. A plan that was named after them is renamed.
-    pub fn with_capacities(plan: &Plan, capacities: &[AreaQuantity], original: Option<PlanId>) -> Result<Self, Error> {
+    pub fn with_capacities(plan: &Plan, capacities: &[AreaQuantity], original: PlanId) -> Result<Self, Error> {
         let name = |plan: &Plan| generate::name_from_areas(plan.areas.iter().map(|area| (&*area.name, area.capacity)));
-        let mut changed = Plan { capacity_of: booking::Added(original), ..plan.clone() };
+        let mut changed = Plan { capacity_of: booking::Added(Some(original)), ..plan.clone() };
         for wanted in capacities {
             if let Some(area) = changed.areas.get_mut(usize::from(wanted.area)) {
                 area.capacity = wanted.quantity;
@@ -161,9 +164,9 @@ pub(crate) fn build(raw: RawPlan, locate: Locator, warnings: Warnings) -> Result
     Ok((ParsedPlan(plan), warnings.finish()))
 }
 
-fn convert(raw: RawPlan, locate: Locator, warnings: Warnings) -> Result<(Plan, Warnings), PlanError> {
+fn convert(mut raw: RawPlan, locate: Locator, warnings: Warnings) -> Result<(Plan, Warnings), PlanError> {
     let mut builder = PlanBuilder {
-        plan: empty(&raw)?,
+        plan: empty(&mut raw)?,
         locate,
         seat_ids: UniqueIds::default(),
         area_ids: UniqueIds::default(),
@@ -191,7 +194,7 @@ fn convert(raw: RawPlan, locate: Locator, warnings: Warnings) -> Result<(Plan, W
     Ok((plan, warnings))
 }
 
-fn empty(raw: &RawPlan) -> Result<Plan, PlanError> {
+fn empty(raw: &mut RawPlan) -> Result<Plan, PlanError> {
     let size = Position { x: raw.size.width, y: raw.size.height };
     Ok(Plan {
         id: PlanId(0),
@@ -208,7 +211,7 @@ fn empty(raw: &RawPlan) -> Result<Plan, PlanError> {
         areas: Vec::new(),
         runs: Vec::new(),
         by_id: Vec::new(),
-        extra: extra_json(raw.extra.clone()),
+        extra: extra_json(std::mem::take(&mut raw.extra)),
         created_at_ms: 0,
         capacity_of: booking::Added(None),
     })
@@ -287,7 +290,8 @@ impl PlanBuilder<'_> {
         }
     }
 
-    fn add_section(&mut self, zones: Vec<Indexed<RawZone>>) -> Result<(), PlanError> {
+    fn add_section(&mut self, mut zones: Vec<Indexed<RawZone>>) -> Result<(), PlanError> {
+        let extra = zones.first_mut().map_or_default(|(_, head)| std::mem::take(&mut head.extra));
         let Some((z, head)) = zones.first() else { return Ok(()) };
         let at = format!("/zones/{z}");
         if self.plan.sections.len() >= limits::PLAN_SECTIONS_MAX {
@@ -312,7 +316,7 @@ impl PlanBuilder<'_> {
         {
             self.warn_respelled(&format!("/zones/{z}/name"), other, &first);
         }
-        self.plan.sections.push(Section { id, name: first, extra: extra_json(head.extra.clone()) });
+        self.plan.sections.push(Section { id, name: first, extra: extra_json(extra) });
         let (mut labels, mut areas) = (NameTable::default(), Vec::new());
         for (index, zone) in zones {
             let context = ZoneContext { index, section, origin: zone.position };

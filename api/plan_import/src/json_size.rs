@@ -5,9 +5,9 @@ use booking::limits::PLAN_PLACES_MAX;
 
 use crate::{Error, Location};
 
-/// Enough for 20 values and 5 objects for each seat of the largest plan, which is more than fits into its file.
+/// Enough for 20 values and 3 objects for each seat of the largest plan. A seat is two objects, with its position.
 const VALUES_MAX: u32 = 20 * PLAN_PLACES_MAX;
-const OBJECTS_MAX: u32 = 5 * PLAN_PLACES_MAX;
+const OBJECTS_MAX: u32 = 3 * PLAN_PLACES_MAX;
 /// The parser refuses anything deeper.
 const DEPTH_MAX: usize = 128;
 
@@ -103,7 +103,7 @@ mod tests {
     fn unknown_members_are_counted_too() {
         for value in ["0,".repeat(VALUES_MAX as usize), "{},".repeat(OBJECTS_MAX as usize)] {
             let error = crate::json::parse(&format!(r#"{{"zones":[],"x":[{value}0]}}"#)).unwrap_err();
-            assert_eq!(error.to_string(), "the plan: the file has more than 2000000 values or 500000 objects");
+            assert_eq!(error.to_string(), "the plan: the file has more than 2000000 values or 300000 objects");
         }
     }
 }

@@ -91,6 +91,10 @@ impl CsvPlanBuilder {
             if number >= limits::PLAN_CATEGORIES_MAX {
                 return Err(line_error(line, "category", &import::too_many_categories()));
             }
+            // Every seat gets a copy of the name, however short its own spelling is.
+            if let Some(detail) = import::too_long(name, limits::LABEL_CHARS_MAX) {
+                return Err(line_error(line, "category", &detail));
+            }
             let color = COLORS.get(number % COLORS.len()).copied().unwrap_or_default();
             let category = RawCategory { name: name.into(), color: color.into(), ..RawCategory::default() };
             self.raw.categories.push(category);

@@ -11,6 +11,7 @@ mod records;
 
 use std::borrow::Cow;
 
+use booking::catalogue::plans::attribute;
 use booking::limits::{PLAN_AREAS_MAX, PLAN_PLACES_MAX};
 
 use self::builder::CsvPlanBuilder;
@@ -90,7 +91,14 @@ impl Line<'_> {
         let text = self.get("attributes").to_lowercase().replace("restricted view", "restricted_view");
         let words = text.split(|c: char| c.is_whitespace() || ",;/|+&".contains(c));
         // A dash means that there are no attributes.
-        words.filter(|word| !word.chars().all(|c| "-–—.".contains(c))).map(str::to_owned).collect()
+        let mut distinct: Vec<String> = Vec::new();
+        for word in words.filter(|word| !word.chars().all(|c| "-–—.".contains(c))) {
+            // One word more than there are attributes includes an unknown one, which the import then reports.
+            if distinct.len() <= attribute::NAMES.len() && !distinct.iter().any(|known| known == word) {
+                distinct.push(word.to_owned());
+            }
+        }
+        distinct
     }
 }
 

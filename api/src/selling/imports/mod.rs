@@ -91,6 +91,7 @@ pub(crate) struct LineBody {
     /// The answer to the finding `maybe_known`. It is ignored on other lines.
     is_new: Option<bool>,
     /// If `is_new` is false, the `says` of the findings that it answers. Without it, the most likely ticket is taken.
+    #[serde(deserialize_with = "rows::inner")]
     same_as: Vec<String>,
 }
 
