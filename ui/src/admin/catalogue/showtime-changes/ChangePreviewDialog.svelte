@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount, type Snippet, untrack } from 'svelte';
   import type { Schemas } from '$lib/api/client';
+  import { openAtTop } from '$admin/kit/open-dialog';
   import { CHANGED_SHOWTIMES_MAX } from '$admin/kit/limits';
   import Refusal from '$admin/kit/Refusal.svelte';
   import ChangeMailPreview from './ChangeMailPreview.svelte';
@@ -81,7 +82,7 @@
   });
 
   onMount(() => {
-    dialog.showModal();
+    openAtTop(dialog);
     return () => review.show(undefined);
   });
   $effect(() => {

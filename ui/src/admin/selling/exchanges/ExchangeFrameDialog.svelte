@@ -5,6 +5,7 @@
   import { list, money } from '$lib/i18n/format';
   import Exact from '$lib/components/Exact.svelte';
   import Filled from '$lib/components/Filled.svelte';
+  import { openAtTop } from '$admin/kit/open-dialog';
   import Confirm from '$admin/kit/Confirm.svelte';
   import { textOf } from '$admin/kit/money/amounts';
   import { printer } from '$admin/shared/printing/printer.svelte';
@@ -69,7 +70,7 @@
     const isComplimentary = order.payments[0]?.kind === 'comp';
     settlement.waivesDifference = isComplimentary;
     if (fee && !isComplimentary) settlement.fee = textOf(fee, order.total.currency);
-    dialog.showModal();
+    openAtTop(dialog);
   });
 
   function askToClose(event: Event): void {

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '$lib/api/client';
   import Exact from '$lib/components/Exact.svelte';
+  import { openAtTop } from '$admin/kit/open-dialog';
   import Copy from '$admin/kit/Copy.svelte';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import Field from '$admin/kit/Field.svelte';
@@ -25,7 +26,7 @@
 </script>
 
 {#if link}
-  <dialog class="sheet" aria-labelledby="transferred" {onclose} {@attach (sheet) => sheet.showModal()}>
+  <dialog class="sheet" aria-labelledby="transferred" {onclose} {@attach openAtTop}>
     <form class="stack" method="dialog">
       <h2 id="transferred">{t('order.transfer.done', { name })}</h2>
       <p>{email ? t('order.transfer.mailed', { email }) : t('order.transfer.unmailed')}</p>

@@ -4,6 +4,7 @@
   import { asAddress } from '$lib/api/pictures';
   import { day, time } from '$lib/i18n/format';
   import { say } from '$lib/i18n/words.svelte';
+  import { openAtTop } from '$admin/kit/open-dialog';
   import { houseZone } from '$admin/kit/time/days';
   import { tell } from 'texts:admin';
   import { FIELDS, isCodeCut, layoutOf, PAPERS, SIDE, SIZE, standard } from '$admin/shared/printing/layout';
@@ -24,7 +25,7 @@
   let draft = $state(structuredClone(printer()));
   const layout = $derived(layoutOf(draft));
   const zoom = $derived(Math.min(1, room / (PX_PER_MM * { a4: 186, roll: 80, stock: layout.width }[layout.paper])) || 1);
-  onMount(() => sheet?.showModal());
+  onMount(() => sheet && openAtTop(sheet));
 
   function save(event: Event): void {
     event.preventDefault();
