@@ -1,8 +1,21 @@
 // Repeats a request that the server accepts only after the password has been entered again, so that no form has to.
 import { client, drawn } from '$lib/api/client';
 import { read } from '$lib/api/problem';
+import type { paths } from '$lib/api/types';
 
-export type Purpose = 'change' | 'download';
+/** An announced change is one about which the server e-mails all owners. */
+export type Purpose = 'change' | 'announced_change' | 'download';
+
+const ANNOUNCED_PATHS = new Set<string>([
+  '/api/v1/bank-account',
+  '/api/v1/organizations/{organization}/retention',
+  '/api/v1/stripe/keys',
+  '/api/v1/stripe/mode',
+] satisfies (keyof paths)[]);
+
+export function purposeOf(schemaPath: string): Purpose {
+  return ANNOUNCED_PATHS.has(schemaPath) ? 'announced_change' : 'change';
+}
 
 /** `answer` is set while the dialog is open. Without a token, the refusal stands. */
 export const confirmation: { answer?: (token?: string) => void; purpose: Purpose } = $state({ purpose: 'change' });
@@ -34,12 +47,12 @@ client.use({
   onRequest({ request }) {
     if (request.method !== 'GET') copies.set(request, request.clone());
   },
-  async onResponse({ request, response, options }) {
+  async onResponse({ request, response, options, schemaPath }) {
     const copy = copies.get(request);
     if (!copy || response.status !== 403) return response;
     // The request's time limit aborts an unread body, and the dialog may stay open for longer than that.
     const refusal = new Response(await response.arrayBuffer(), response);
-    const token = (await needsPassword(refusal)) && (await askForToken('change'));
+    const token = (await needsPassword(refusal)) && (await askForToken(purposeOf(schemaPath)));
     if (!token) return refusal;
     // Other middleware may have added headers since the copy was made.
     request.headers.forEach((value, name) => copy.headers.set(name, value));

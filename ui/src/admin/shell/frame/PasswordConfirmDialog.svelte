@@ -1,4 +1,4 @@
-<!-- Asks for the password before a change to where money goes or how long data is kept, and before an export. -->
+<!-- Asks for the password before an export, and before a change to access, to where money goes or to how long data is kept. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { client, given } from '$lib/api/client';
@@ -9,6 +9,11 @@
   import { t } from 'texts:admin-frame';
 
   let { purpose, onanswer }: { purpose: Purpose; onanswer: (token?: string) => void } = $props();
+  const EXPLANATIONS = {
+    change: 'password.more',
+    announced_change: 'password.announced.more',
+    download: 'password.download.more',
+  } as const;
   let password = $state('');
   let isWrong = $state(false);
   let isOpen = true;
@@ -31,7 +36,7 @@
   run={confirm}
   onno={() => onanswer()}
 >
-  <p>{t(purpose === 'download' ? 'password.download.more' : 'password.more')}</p>
+  <p>{t(EXPLANATIONS[purpose])}</p>
   <input hidden readonly autocomplete="username" value={who()} />
   <label class="field">
     <span>{t('password.label')}</span>
