@@ -55,6 +55,11 @@ export const givenAccess = (demo) => ({
 
     await button(page, 'Remove Robin Ash').click();
     const removing = page.getByRole('dialog', { name: 'Remove Robin Ash from the staff?' });
+    await accessRow(removing, 'Website')
+      .getByText(/usk_.*… · Read/)
+      .waitFor();
+    assert.equal(await removing.evaluate((dialog) => dialog.scrollTop), 0, 'a long dialog opens at its title');
+    await removing.locator('h2:focus').waitFor();
     await accessRow(removing, 'Website').getByRole('radio', { name: 'End', checked: true }).focus();
     await page.keyboard.press('ArrowUp');
     await accessRow(removing, 'Website').getByRole('radio', { name: 'Take over', checked: true }).waitFor();
@@ -63,6 +68,7 @@ export const givenAccess = (demo) => ({
     await accessRow(removing, 'Old newsletter').getByRole('radio', { name: 'End' }).check();
     await checkAllViews(page, 'keys of an owner who is removed');
     await button(removing, 'Remove').click();
+    await page.getByText('Enter your password to make this change.', { exact: true }).waitFor();
     await confirmPassword(page, house.owner.password);
     await page.locator(`[data-member="${robin.email}"]`).waitFor({ state: 'detached' });
 

@@ -1,7 +1,9 @@
 <!-- The API keys and other access that a change of a member affects, each with the choice to take it over or end it. -->
 <script lang="ts">
+  import { Query } from '$admin/kit/query.svelte';
   import GivenAccessRow from './GivenAccessRow.svelte';
   import { type Choice, choiceFor, type Choices, type GivenAccess, sortedByKind } from './member-change';
+  import { readApiKeys } from './member-requests';
   import { t } from 'texts:admin-staff+given-access';
 
   type Props = {
@@ -13,6 +15,9 @@
   };
   let { items, memberName, isSelf, choices = $bindable() }: Props = $props();
   const listId = $props.id();
+
+  // These only help to tell keys of the same name apart, so the list does without them if they cannot be read.
+  const apiKeys = new Query(() => items.some(({ kind }) => kind === 'api_key') || undefined, readApiKeys);
 
   const madeByMember = $derived(sortedByKind(items.filter((access) => access.ends)));
   const ofUnknownMaker = $derived(sortedByKind(items.filter((access) => !access.ends)));
@@ -41,6 +46,7 @@
       {#each group as access (access.id)}
         <GivenAccessRow
           {access}
+          apiKey={apiKeys.value?.get(access.id)}
           {isSelf}
           choice={choiceFor(access, choices)}
           onchoose={(choice) => (choices[access.id] = choice)}

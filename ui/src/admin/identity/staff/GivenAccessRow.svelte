@@ -1,18 +1,20 @@
 <!-- One API key, webhook, app, invitation or promoter's link, with the choice to take it over or end it. -->
 <script lang="ts">
+  import type { Schemas } from '$lib/api/client';
   import Exact from '$lib/components/Exact.svelte';
   import { dateTime } from '$admin/kit/time/days';
   import type { Choice, GivenAccess } from './member-change';
-  import { t } from 'texts:admin-staff+given-access';
+  import { t } from 'texts:admin+admin-staff+given-access';
 
   type Props = {
     access: GivenAccess;
+    apiKey?: Schemas['ApiKey'];
     /** Whether the owner is changing their own role or leaving. The list then explains why there is no choice. */
     isSelf: boolean;
     choice: Choice | undefined;
     onchoose: (choice: Choice) => void;
   };
-  let { access, isSelf, choice, onchoose }: Props = $props();
+  let { access, apiKey, isSelf, choice, onchoose }: Props = $props();
   const rowId = $props.id();
   const CHOICES: Choice[] = ['take_over', 'end'];
 </script>
@@ -28,6 +30,11 @@
         · {t('staff.access.never_used')}
       {/if}
     </div>
+    {#if apiKey}
+      <div class="small dim">
+        <code>{apiKey.prefix}…</code> · {apiKey.scopes.map((scope) => t(`keys.scope.${scope}`)).join(', ')}
+      </div>
+    {/if}
   </div>
   {#if access.can_take_over}
     <div class="choices" role="radiogroup" aria-labelledby={rowId}>

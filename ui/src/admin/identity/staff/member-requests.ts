@@ -47,3 +47,15 @@ function endAccess(organization: string, { kind, id }: GivenAccess): Promise<unk
       );
   }
 }
+
+/** The organization's API keys by their id. */
+export async function readApiKeys(): Promise<Map<string, Schemas['ApiKey']>> {
+  const keys = new Map<string, Schemas['ApiKey']>();
+  let cursor: string | undefined;
+  do {
+    const page = await given(client.GET('/api/v1/keys', { params: { query: { limit: 100, cursor } } }));
+    for (const key of page.items) keys.set(key.id, key);
+    cursor = page.next_cursor ?? undefined;
+  } while (cursor);
+  return keys;
+}
