@@ -9116,7 +9116,7 @@ export interface components {
          * @description The kind of a health condition. Nodes send it to each other, and skip the kinds that they do not know.
          * @enum {string}
          */
-        ConditionKind: "no_majority" | "node_damaged" | "node_down" | "node_not_ready" | "cluster_replaced" | "sales_closed" | "cluster_time_wrong" | "payments_refused" | "payments_failing" | "mail_paused" | "disk_nearly_full" | "archive_lost" | "backup_unusable" | "backup_behind" | "backup_damaged" | "tasks_stalled" | "lost_sales" | "backup_off" | "backup_on_data_disk" | "two_nodes" | "node_drained" | "archive_incomplete" | "disk_low" | "certificate_failing" | "certificate_expires" | "clock_wrong" | "sms_paused" | "single_node";
+        ConditionKind: "node_removed" | "no_majority" | "node_damaged" | "node_down" | "node_not_ready" | "cluster_replaced" | "sales_closed" | "cluster_time_wrong" | "payments_refused" | "payments_failing" | "mail_paused" | "disk_nearly_full" | "archive_lost" | "backup_unusable" | "backup_behind" | "backup_damaged" | "tasks_stalled" | "lost_sales" | "backup_off" | "backup_on_data_disk" | "two_nodes" | "node_drained" | "archive_incomplete" | "disk_low" | "certificate_failing" | "certificate_expires" | "clock_wrong" | "sms_paused" | "single_node";
         Confirmation: {
             /** @description For the header `X-Confirmation`. Valid in this session for five minutes. */
             token: string;

@@ -10,6 +10,7 @@
   import type { Problem } from '$lib/api/problem';
   import ActionDialog from '$admin/kit/ActionDialog.svelte';
   import Refusal from '$admin/kit/Refusal.svelte';
+  import { isDrainRefused, isRemovalRefused } from './node-changes';
   import { t } from 'texts:admin-health';
 
   type Props = Proposal & { nodes: Schemas['NodeHealth'][]; reload: () => Promise<void>; onclose: () => void };
@@ -20,6 +21,14 @@
   /** Whether the others would have no majority if this node were stopped. A drained node still votes. */
   const isNeeded = $derived(
     others.filter(({ state }) => state === 'up' || state === 'drained').length * 2 <= voters.length,
+  );
+  const isRefused = $derived(
+    (action === 'drain' && isDrainRefused(nodes, node)) || (action === 'remove' && isRemovalRefused(nodes, node)),
+  );
+  const missingNames = $derived(
+    nodes
+      .filter(({ id, state }) => id !== node && state !== 'up')
+      .map(({ public_url }) => public_url.replace(/^\w+:\/\//, '')),
   );
   const isLeader = $derived(nodes.some(({ id, role }) => id === node && role === 'leader'));
 
@@ -35,13 +44,24 @@
   const run = (headers: Record<string, string>) => send(headers).then(reload).then(onclose);
 </script>
 
-<ActionDialog title={t(`sure.${action}`, { node: name })} does={t(`node.${action}`)} {run} onno={onclose}>
-  {#if action === 'drain' && isNeeded}
+<ActionDialog
+  title={t(`sure.${action}`, { node: name })}
+  does={t(`node.${action}`)}
+  ready={!isRefused}
+  {run}
+  onno={onclose}
+>
+  {#if isRefused}
+    <p class="note warn">
+      {t('system.nodes.refused')}
+      {#if missingNames.length}{t('system.nodes.missing', { nodes: missingNames.join(', ') })}{/if}
+    </p>
+  {:else if action === 'drain' && isNeeded}
     <p class="note warn">{t('system.nodes.needed')}</p>
   {:else}
     <p>{t(`sure.${action}.more`, { node: name, n: Math.floor(others.length / 2) + 1 })}</p>
   {/if}
-  {#if action === 'remove' && isLeader}<p class="strong">{t('sure.remove.leader')}</p>{/if}
-  <!-- Only the server's sentence names the node that is down. -->
+  {#if action === 'remove' && isLeader && !isRefused}<p class="strong">{t('sure.remove.leader')}</p>{/if}
+  <!-- The server's sentence names a node that has failed since the page last looked. -->
   {#snippet refusal(problem: Problem)}<Refusal {problem} unfolded />{/snippet}
 </ActionDialog>

@@ -13,6 +13,7 @@
   import { serviceStatus } from '$admin/operations/services/status.svelte';
   import ServiceStatusBadge from '$admin/operations/services/ServiceStatusBadge.svelte';
   import NodeTable from './NodeTable.svelte';
+  import RemovedNodeNotice from './RemovedNodeNotice.svelte';
   import ServiceHealthList from './ServiceHealthList.svelte';
   import ClusterTimeSetDialog from './ClusterTimeSetDialog.svelte';
   import { t } from 'texts:admin-health+admin-services';
@@ -34,6 +35,7 @@
   let isSettingTime = $state(false);
   const { mail, backup } = $derived((!services.problem && services.value) || { mail: undefined, backup: undefined });
 
+  const removal = $derived(health?.conditions.find(({ kind }) => kind === 'node_removed'));
   const isUnusable = $derived(!!health?.conditions.some(({ kind }) => kind === 'backup_unusable'));
 
   async function loadHealth(): Promise<void> {
@@ -71,7 +73,9 @@
 
 <Head title={t('system')} />
 {#if problem}<Refusal {problem} />{/if}
-{#if health}
+{#if removal}
+  <RemovedNodeNotice condition={removal} />
+{:else if health}
   <div class="stack">
     {#if backup?.replaced}
       <ClusterReplacedNotice by={backup.replaced} {reload} />
