@@ -18,7 +18,12 @@
       {#if image?.files?.length}<Poster image={{ ...image, alt: '' }} sizes="(min-width: 44rem) 22vw, 5rem" />{/if}
       <div class="small">
         <b><Exact text={whenOf(date)} /></b>
-        <h3><a href="/e/{date.event}">{date.title}</a></h3>
+        <!-- A hidden event has no title here, unless its date is no longer included. Its page cannot be read either way. -->
+        {#if date.title && date.status === 'included'}
+          <h3><a href="/e/{date.event}">{date.title}</a></h3>
+        {:else if date.title}
+          <h3>{date.title}</h3>
+        {/if}
         {#if date.summary}<p class="dim">{date.summary}</p>{/if}
         {#if date.status !== 'included'}<p class="tag">{t(`season.out.${date.status}`)}</p>
         {:else if date.other_venue}<p class="tag warn">
