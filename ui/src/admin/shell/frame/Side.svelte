@@ -113,7 +113,7 @@
     .side { display: none; }
     .side.open { display: flex; position: fixed; inset: 0; z-index: 8; block-size: auto; padding: var(--s4); }
     .side.open .shut { display: flex; position: sticky; inset-block-end: 0; margin-block-start: var(--s4); flex: none; }
-    .thumb { display: grid; grid-auto-flow: column; grid-auto-columns: 1fr; position: fixed; inset: auto 0 0; z-index: 6; background: var(--card); border-block-start: 1px solid var(--hair); }
+    .thumb { display: grid; grid-auto-flow: column; grid-auto-columns: auto; position: fixed; inset: auto 0 0; z-index: 6; background: var(--card); border-block-start: 1px solid var(--hair); }
     .thumb > :is(a, button) { display: grid; place-items: center; min-block-size: 3.5rem; padding: 0 2px; border: 0; border-radius: 0; background: none; font-weight: 550; color: var(--ink-2); text-decoration: none; overflow: hidden; }
     .thumb > a[aria-current] { color: var(--accent-ink); box-shadow: inset 0 3px var(--accent); background: none; }
     .thumb kbd { display: none; }
