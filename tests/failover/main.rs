@@ -13,6 +13,7 @@ use tests::faults::run;
 use tests::fixture::{FixtureSpec, SalesFixture};
 use tests::harness::{Cluster, Setup, WAIT_TIMEOUT};
 use tests::http::Call;
+use tests::needs::{Need, lacks};
 use tests::network::Switch;
 use tests::pebble::Pebble;
 use tests::provider::Provider;
@@ -37,6 +38,9 @@ async fn mend(cluster: &mut Cluster, pebble: &Pebble) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn buyers_finish_when_a_machine_is_lost() {
+    if lacks(&[Need::Namespaces]) || lacks(&["ip", "node", "pebble", "pebble-challtestsrv"].map(Need::Tool)) {
+        return;
+    }
     if std::env::var_os(IS_ISOLATED).is_none() {
         let mut isolated = Command::new("unshare");
         isolated.args(["--mount", "--net"]).arg(std::env::current_exe().unwrap()).arg("--nocapture");

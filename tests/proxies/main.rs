@@ -12,6 +12,7 @@ use tokio::time::Instant;
 use tests::fixture::{FixtureSpec, SalesFixture, hold_area, release, text};
 use tests::harness::{Cluster, Setup, WAIT_TIMEOUT, unique_key};
 use tests::http::{Call, Client, HttpResponse};
+use tests::needs::{Need, lacks};
 use tests::network::Switch;
 use tests::proxy::{CLOSED_PAGE, Kind, Proxy};
 use tests::waiting::until;
@@ -98,6 +99,9 @@ async fn plug_in(cluster: &mut Cluster, number: usize) {
 }
 
 async fn survives_power_cuts(kind: Kind) {
+    if lacks(&[kind.need(), Need::Namespaces, Need::Tool("ip")]) {
+        return;
+    }
     assert_eq!(Switch::why_no_namespaces(), None);
     let mut cluster = Cluster::start(Setup::nodes(3).network(Switch::new(3)).exclusive()).await;
     let stage = SalesFixture::create(&mut cluster, FixtureSpec::default()).await;

@@ -1,16 +1,20 @@
 //! What some tests need from the machine. Such a test asks first, and is listed as skipped if something is missing.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 #[derive(Clone, Copy)]
 pub enum Need {
     /// Mounts and namespaces. The root of a user namespace may make them too.
     Namespaces,
+    /// A namespace with a boot clock of its own, which needs Linux 5.6.
+    TimeNamespace,
     /// Files and processes of other users, which only the real root may make.
     OtherUsers,
-    /// A program that `.ci/install` installs.
+    /// A program on the `PATH`.
     Tool(&'static str),
+    /// A program in `/usr/sbin` or on the `PATH`.
+    Server(&'static str),
 }
 
 impl Need {
@@ -19,9 +23,16 @@ impl Need {
             Command::new(program).args(arguments.split(' ')).output().is_ok_and(|output| output.status.success())
         };
         let (is_met, reason) = match self {
-            Self::Namespaces => (works("unshare", "--mount --net true"), "it needs root or user namespaces".to_owned()),
+            Self::Namespaces => {
+                (works("unshare", "--mount --net true"), "it needs root, or user namespaces and ip".to_owned())
+            }
+            Self::TimeNamespace => (works("unshare", "--time true"), "it needs time namespaces".to_owned()),
             Self::OtherUsers => (works("setpriv", "--reuid 1 true"), "it needs root".to_owned()),
-            Self::Tool(name) => (tool(name).is_some(), format!("{name} is not installed; .ci/install installs it")),
+            Self::Tool(name) => (tool(name).is_some(), format!("{name} is not installed")),
+            Self::Server(name) => (
+                Path::new("/usr/sbin").join(name).is_file() || tool(name).is_some(),
+                format!("{name} is not installed"),
+            ),
         };
         (!is_met).then_some(reason)
     }
@@ -35,7 +46,7 @@ pub fn lacks(needs: &[Need]) -> bool {
     true
 }
 
-/// Finds a program on the `PATH`, which under `cargo xtask` begins with the tools of `.ci/install`.
+/// Finds a program on the `PATH`, which under `cargo xtask` begins with the tools in its cache.
 fn tool(name: &str) -> Option<PathBuf> {
     std::env::split_paths(&std::env::var_os("PATH")?).map(|folder| folder.join(name)).find(|file| file.is_file())
 }

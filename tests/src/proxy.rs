@@ -10,6 +10,7 @@ use tempfile::TempDir;
 
 use crate::harness::{Cluster, WAIT_TIMEOUT, free_port};
 use crate::http::{Call, call};
+use crate::needs::Need;
 use crate::waiting::until;
 
 #[derive(Debug, Clone, Copy)]
@@ -17,6 +18,16 @@ pub enum Kind {
     Nginx,
     Haproxy,
     Caddy,
+}
+
+impl Kind {
+    pub const fn need(self) -> Need {
+        Need::Server(match self {
+            Self::Nginx => "nginx",
+            Self::Haproxy => "haproxy",
+            Self::Caddy => "caddy",
+        })
+    }
 }
 
 /// The page that the manual has the proxy show when no node answers.

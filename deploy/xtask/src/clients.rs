@@ -1,4 +1,4 @@
-//! Runs the Python scripts in `tests/clients`, which test Usher against third-party libraries. `.ci/install` installs
+//! Runs the Python scripts in `tests/clients`, which test Usher against third-party libraries. `tools` installs
 //! those libraries.
 
 use std::path::{Path, PathBuf};
@@ -11,7 +11,8 @@ use crate::binaries::build_program;
 use crate::lane::Lane;
 use crate::{outcome, step, test_demo, ui};
 
-const SCRIPT_TIMEOUT: Duration = Duration::from_mins(5);
+/// The longest script is the one that sends the largest bodies.
+const SCRIPT_TIMEOUT: Duration = Duration::from_mins(15);
 
 /// A script and the libraries that it imports. If they are not installed, the script is reported as a missing tool
 /// instead of being run.
@@ -95,6 +96,12 @@ fn monitoring(lane: &Lane<'_>, template: &Path) -> Result<()> {
 pub(crate) fn stripe(lane: &Lane<'_>) -> Result<()> {
     run(lane, &Script { file: "tests/clients/stripe_faults.py", imports: "stripe" }, None)?;
     run(lane, &Script { file: "tests/clients/stripe_payments.py", imports: "localstripe, stripe" }, None)
+}
+
+/// Sends the largest body of every route to a node that has 2 GiB of memory.
+pub(crate) fn largest_bodies(lane: &Lane<'_>) -> Result<()> {
+    let template = test_demo::template(lane)?.folder;
+    run(lane, &Script { file: "tests/clients/largest_bodies.py", imports: "json" }, Some(&template))
 }
 
 /// Validates the Kubernetes manifest against the Kubernetes schemas, and runs its pods as local processes.

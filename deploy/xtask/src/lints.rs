@@ -11,7 +11,15 @@ use crate::{cache, step};
 
 const MINUTE: Duration = Duration::from_mins(1);
 
+/// rustup has a program for each of these commands even if it is not installed, so only running the command tells.
+fn has_cargo_command(name: &str) -> bool {
+    step::stdout_of(step::cargo().args([name, "--version"])).is_ok()
+}
+
 pub(crate) fn fmt(lane: &Lane<'_>) -> Result<()> {
+    if !has_cargo_command("fmt") {
+        return report_missing_tool("rustfmt", "the format of the Rust sources");
+    }
     lane.run("format", step::cargo().args(["fmt", "--all", "--", "--check"]), MINUTE)
 }
 
@@ -33,6 +41,9 @@ pub(crate) fn workflows(lane: &Lane<'_>) -> Result<()> {
 }
 
 pub(crate) fn clippy(lane: &Lane<'_>) -> Result<()> {
+    if !has_cargo_command("clippy") {
+        return report_missing_tool("clippy", "the lints of the Rust sources");
+    }
     let lint = |name: &str, targets: &[&str]| {
         let mut command = step::cargo();
         command
@@ -50,18 +61,29 @@ pub(crate) fn clippy(lane: &Lane<'_>) -> Result<()> {
     Ok(())
 }
 
-/// Checks licences, sources, and which crate may use which package. Advisories only cause a warning, because they need
-/// the network and change independently of the code.
+fn cargo_deny(args: &[&str]) -> Option<std::process::Command> {
+    let mut command = std::process::Command::new(step::tool("cargo-deny")?);
+    command.current_dir(step::root()).args(["--log-level", "error"]).args(args);
+    Some(command)
+}
+
+/// Checks licences, sources, and which crate may use which package.
 pub(crate) fn deny(lane: &Lane<'_>) -> Result<()> {
-    let Some(deny) = step::tool("cargo-deny") else { return report_missing_tool("cargo-deny", "deny.toml") };
-    let run = |checks: &[&str]| {
-        let mut command = std::process::Command::new(&deny);
-        command
-            .current_dir(step::root())
-            .args(["--log-level", "error", "check", "--hide-inclusion-graph"])
-            .args(checks);
-        lane.run(&format!("cargo-deny {}", checks.join(" ")), &mut command, 5 * MINUTE)
+    let Some(mut check) = cargo_deny(&["check", "--hide-inclusion-graph", "bans", "licenses", "sources"]) else {
+        return report_missing_tool("cargo-deny", "deny.toml");
     };
-    run(&["bans", "licenses", "sources"])?;
-    run(&["advisories"]).or_else(|_| report_skipped("security advisories, which could not be fetched or have findings"))
+    lane.run("licences and sources of the libraries", &mut check, 5 * MINUTE)
+}
+
+/// Checks the libraries for security advisories. This runs at night, because advisories need the network and appear
+/// independently of the code. The download is a step of its own, so that no finding can pass for a failed download.
+pub(crate) fn advisories(lane: &Lane<'_>) -> Result<()> {
+    let check = cargo_deny(&["check", "--hide-inclusion-graph", "advisories"]);
+    let Some((mut download, mut check)) = cargo_deny(&["fetch", "db"]).zip(check) else {
+        return report_missing_tool("cargo-deny", "security advisories");
+    };
+    if lane.run("download the security advisories", &mut download, 5 * MINUTE).is_err() {
+        return report_skipped("security advisories, because they could not be downloaded");
+    }
+    lane.run("security advisories", &mut check, 5 * MINUTE)
 }

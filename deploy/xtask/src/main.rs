@@ -1,8 +1,9 @@
 //! The project's build and test commands: `cargo xtask demo`, `test`, `nightly`, `faults`, `fuzz`, `simulate`,
-//! `torture` and `package`. They do not install missing tools; `.ci/install` does that.
+//! `torture` and `package`. `test` and `nightly` install the tools that need no root; `.ci/install` installs the rest.
 //!
 //! - `demo`, `fuzz`, `nightly`, `package`, `simulate`, `torture`: the commands with these names.
 //! - `suite`, `plan`, `outcome`: the steps of `test`; which of them to run; what was skipped and what failed.
+//! - `tools`: installs the tools of the checks, and names the system packages that are missing.
 //! - `lints`: checks Rust sources, Python scripts and workflows.
 //! - `changed`: selects only the checks for changed files.
 //! - `schema`: tests the API against its OpenAPI document.
@@ -35,6 +36,7 @@ mod simulate;
 mod step;
 mod suite;
 mod test_demo;
+mod tools;
 mod torture;
 mod ui;
 
@@ -43,7 +45,7 @@ use std::process::ExitCode;
 const USAGE: &str = "\
 cargo xtask demo [ARGS…]   build the UI and `usher`, and start a local cluster with demo content; ARGS go to `usher demo`
 cargo xtask build          only build them
-cargo xtask test [STEP…]   all but the nightly checks, or: fmt deny python workflows lint ui tidy http unit raft
+cargo xtask test [STEP…]   all but the nightly checks, or: tools fmt deny python workflows lint ui tidy http unit raft
                            cluster pods browser engines schema clients clippy types rules corpus simulation
                            (docs/internals/testing.md says what each one checks)
 cargo xtask test STEP WORD… build and run only that step's tests with one of the words in their names, such as
@@ -51,14 +53,15 @@ cargo xtask test STEP WORD… build and run only that step's tests with one of t
 cargo xtask test --failed  only what has failed and not passed since
 cargo xtask test --changed only the checks for files that differ from main; --changed=REV: from that commit;
                            --dry-run: print the selection without running it
-cargo xtask nightly [STEP…] what is random or takes long, or only: seeds defects browser commands schema stripe
-                           torture years upgrade drill proxies failover packages
+cargo xtask nightly [STEP…] what is random or takes long, or only: advisories seeds defects browser commands schema
+                           bodies stripe torture years upgrade drill proxies failover packages
 cargo xtask package        a Debian package, an archive and an image definition in target/package;
                            --arch amd64|arm64: for that processor; --program FILE: of a static program that is already built
 cargo xtask faults         the long fault runs: ten times longer, and many random seeds; up to two hours
 cargo xtask fuzz [TARGET…] --seconds N --runs N --keep: every decoder under libFuzzer; --keep makes the corpora anew
 cargo xtask simulate       --seeds N --minutes M: a cluster in one thread on simulated time, for each of many seeds;
-                           --run wipes: with files that are stored and deleted, instead of sales
+                           --run wipes: with files that are stored and deleted, instead of sales;
+                           --run operator: with an operator who picks the wrong node while others are down
 cargo xtask torture        --minutes N --nodes 3|5 --faults all|NAME,… --seed N: real processes under many faults at once;
                            torture judge FILE: judges a history that it kept
 ";

@@ -11,24 +11,26 @@ use anyhow::{Context, Result};
 
 use crate::binaries::{build_program, named_test_command};
 use crate::lane::{Lane, Run};
-use crate::{clients, outcome, package, schema, step, suite, ui};
+use crate::{clients, lints, outcome, package, schema, step, suite, tools, ui};
 
 const MINUTE: Duration = Duration::from_mins(1);
 /// For each kind of run, how many consecutive seeds are simulated, starting from a random one.
-const FRESH_SEEDS: [(&str, u64); 2] = [("sales", 200), ("wipes", 40)];
+const FRESH_SEEDS: [(&str, u64); 3] = [("sales", 200), ("wipes", 40), ("operator", 100)];
 const FRESH_SECONDS: u64 = 30;
 /// How long real processes run under all faults.
 const TORTURE_SECONDS: &str = "90";
 
 type Step = (&'static str, fn(&Lane<'_>) -> Result<()>);
 
-const STEPS: [Step; 14] = [
+const STEPS: [Step; 16] = [
+    ("advisories", lints::advisories),
     ("seeds", seeds),
     ("defects", |lane| lane.run("defects", &mut named_test_command(lane, suite::DEFECTS)?, 60 * MINUTE)),
     ("browser", |lane| ui::run_scenarios(lane, &["--nightly"])),
     ("commands", |lane| random_commands(lane, 200)),
     ("loopholes", loopholes),
     ("schema", schema::check_nightly),
+    ("bodies", clients::largest_bodies),
     ("stripe", clients::stripe),
     ("torture", torture),
     ("years", years),
@@ -42,7 +44,10 @@ const STEPS: [Step; 14] = [
 /// Runs all steps, or the named ones, and prints their timings.
 pub(crate) fn run(names: &[String]) -> Result<()> {
     suite::check_step_names(names.iter().map(String::as_str), STEPS.iter().map(|(name, _)| *name))?;
+    tools::announce_missing_packages(&["--nightly"])?;
     let run = Run::new();
+    let installing = run.foreground().for_step("tools");
+    installing.record(tools::install(&installing), Vec::new);
     let selected = STEPS.iter().filter(|(step, _)| names.is_empty() || names.iter().any(|name| name == step));
     for (name, step) in selected {
         let lane = run.foreground().for_step(name);
@@ -90,6 +95,9 @@ fn seeds(lane: &Lane<'_>) -> Result<()> {
 }
 
 fn torture(lane: &Lane<'_>) -> Result<()> {
+    if let Some(tool) = ["faketime", "strace"].into_iter().find(|tool| step::tool(tool).is_none()) {
+        return outcome::report_missing_tool(tool, "the torture");
+    }
     for nodes in ["3", "5"] {
         let mut torture = Command::new(build_program(lane, "torture")?);
         torture.args(["--nodes", nodes, "--seconds", TORTURE_SECONDS, "--faults", "all"]);
@@ -119,8 +127,8 @@ fn drill(lane: &Lane<'_>) -> Result<()> {
 /// Installs each package on a bare root file system. If `USHER_STATIC` names a static binary, that binary is packaged
 /// and none is built.
 fn packages(lane: &Lane<'_>) -> Result<()> {
-    if let Some(tool) = ["debootstrap", "buildah"].into_iter().find(|tool| step::tool(tool).is_none()) {
-        anyhow::bail!("tests/deploy/packages.py needs {tool}, which `.ci/install --nightly` installs");
+    if let Some(tool) = ["debootstrap", "buildah", "python3"].into_iter().find(|tool| step::tool(tool).is_none()) {
+        return outcome::report_missing_tool(tool, "the packages");
     }
     let source = match std::env::var_os("USHER_STATIC") {
         Some(file) => package::Source::File(file.into()),
@@ -137,6 +145,7 @@ fn upgrade(lane: &Lane<'_>) -> Result<()> {
     let commit = newest_release()?;
     let old = match std::env::var_os("USHER_OLD") {
         Some(old) => PathBuf::from(old),
+        None if step::tool("git").is_none() => return outcome::report_missing_tool("git", "the upgrade"),
         None => build_release(lane, commit)?,
     };
     let name = format!("upgrade from {commit}");
@@ -150,7 +159,9 @@ fn proxies(lane: &Lane<'_>) -> Result<()> {
 
 /// Loses a machine while a browser buys tickets at one name with three addresses. Needs root, Chromium and Pebble.
 fn failover(lane: &Lane<'_>) -> Result<()> {
-    lane.run("power cuts without a proxy", named_test_command(lane, "failover")?.arg("--nocapture"), 15 * MINUTE)
+    let Some(chromium) = ui::chromium() else { return outcome::report_missing_tool("Chromium", "tests/failover/") };
+    let mut test = named_test_command(lane, "failover")?;
+    lane.run("power cuts without a proxy", test.arg("--nocapture").env("CHROMIUM", chromium), 15 * MINUTE)
 }
 
 /// The commit of the latest release: the first row in the table of releases in `docs/operating/upgrade.md`.

@@ -24,9 +24,9 @@ pub(crate) fn skipped_file() -> PathBuf {
 /// Reports a missing tool: as an error in CI, and otherwise in the list at the end.
 pub(crate) fn report_missing_tool(tool: &str, what: &str) -> Result<()> {
     if std::env::var_os("CI").is_some() {
-        bail!("{tool} is not installed, so {what} was not checked; .ci/install installs it");
+        bail!("{tool} is not installed, so {what} was not checked");
     }
-    report_skipped(&format!("{what}, because {tool} is not installed; .ci/install installs it"))
+    report_skipped(&format!("{what}, because {tool} is not installed"))
 }
 
 pub(crate) fn report_skipped(what: &str) -> Result<()> {

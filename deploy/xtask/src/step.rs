@@ -138,7 +138,8 @@ pub(crate) fn wait_polling(
 /// Sends a signal to one process. `name` is as for `kill`, such as `TERM`.
 pub(crate) fn signal(pid: u32, name: &str) {
     // Ignore errors: the process may have exited already.
-    drop(Command::new("kill").arg(format!("-{name}")).arg(pid.to_string()).status());
+    // The shell has its own `kill`, whereas the program of that name is in a package that may be missing.
+    drop(Command::new("sh").args(["-c", &format!("kill -s {name} {pid}")]).status());
 }
 
 /// The ids of all descendants of a process, in breadth-first order.

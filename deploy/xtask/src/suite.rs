@@ -8,13 +8,18 @@ use anyhow::{Result, anyhow, bail, ensure};
 use crate::binaries::{self, TestTarget};
 use crate::lane::{self, Lane, LaneKind, Run};
 use crate::plan::Plan;
-use crate::{clients, lints, outcome, schema, step, ui};
+use crate::{clients, lints, outcome, schema, step, tools, ui};
 
 const TESTS_TIMEOUT: Duration = Duration::from_mins(30);
 /// The test program that starts clusters of real processes.
 pub(crate) const CLUSTER: &str = "processes";
 /// The test program that rebuilds the simulation with injected bugs. It runs only by name and in `nightly`.
 pub(crate) const DEFECTS: &str = "defects";
+/// The step that installs tools. It also runs with every plan that has one of [`NEED_TOOLS`].
+const TOOLS: &str = "tools";
+/// The steps that use a tool besides the compiler and npm.
+const NEED_TOOLS: [&str; 11] =
+    ["fmt", "clippy", "deny", "python", "workflows", "cluster", "pods", "browser", "engines", "schema", "clients"];
 
 #[derive(Clone, Copy)]
 enum Action {
@@ -38,6 +43,7 @@ type Step<'a> = (&'a str, Action);
 
 /// Steps that need none of our programs and fail most often. They run beside the build.
 const QUICK: &[Step] = &[
+    (TOOLS, Sources(tools::install)),
     ("fmt", Sources(lints::fmt)),
     ("deny", Sources(lints::deny)),
     ("python", Sources(lints::python)),
@@ -143,8 +149,18 @@ impl<'a> Suite<'a> {
     }
 
     pub(crate) fn run(&self) -> Result<()> {
+        let needs_tools = self.plan.steps().any(|step| NEED_TOOLS.contains(&step));
+        if needs_tools {
+            tools::announce_missing_packages(&[])?;
+        }
         std::thread::scope(|scope| {
-            scope.spawn(|| self.run_steps(QUICK, LaneKind::Parallel));
+            scope.spawn(|| {
+                if needs_tools && self.plan.filters(TOOLS).is_none() {
+                    let lane = self.run.lane(LaneKind::Parallel).for_step(TOOLS);
+                    lane.record(tools::install(&lane), Vec::new);
+                }
+                self.run_steps(QUICK, LaneKind::Parallel);
+            });
             // Building comes before clippy, which locks the build folder. After a failure, each step reports for
             // itself whether it can run.
             if let Err(error) = self.build() {

@@ -1,7 +1,7 @@
 //! Builds and checks the web UI if Node is installed, and runs its browser scenarios against a cluster of real
 //! processes. The checks themselves are defined in `ui/package.json` and `ui/browser/`.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::Mutex;
 use std::time::{Duration, SystemTime};
@@ -140,9 +140,13 @@ pub(crate) fn list_scenarios(lane: &Lane<'_>) -> Result<String> {
     step::stdout_of(&mut npm(&["run", "--silent", "scenarios", "--", "--list"]))
 }
 
+pub(crate) fn chromium() -> Option<PathBuf> {
+    BROWSERS.into_iter().find_map(step::tool)
+}
+
 /// Runs the named scenarios, or all of them if `names` is empty.
 pub(crate) fn run_scenarios(lane: &Lane<'_>, names: &[&str]) -> Result<()> {
-    let Some(chromium) = BROWSERS.iter().find_map(|name| step::tool(name)) else {
+    let Some(chromium) = chromium() else {
         return outcome::report_missing_tool("Chromium", "ui/browser/");
     };
     if step::tool("npm").is_none() {
