@@ -5,11 +5,11 @@
 //! member supports it.
 
 /// The newest rules version that this binary supports.
-pub const RULES_VERSION: u32 = 13;
+pub const RULES_VERSION: u32 = 14;
 /// Every log starts under this version, whichever binary reads it.
 pub const FIRST_RULES_VERSION: u32 = 1;
 /// Older rules only replay old logs: no request is accepted until this version is in force.
-pub const OLDEST_WRITABLE_RULES: u32 = 11;
+pub const OLDEST_WRITABLE_RULES: u32 = 13;
 
 pub const WAITLISTS: u32 = 2;
 /// A refunded seat that a voucher took from a block returns to that block.
@@ -282,3 +282,7 @@ pub const CORRECTED_RECIPIENTS: u32 = 13;
 pub const RENUMBERED_CHANGES: u32 = 13;
 /// A package can be a pass.
 pub const PASSES: u32 = 13;
+/// The hash of an audit entry covers the entry's changed fields.
+pub const HASHED_AUDIT_CHANGES: u32 = 14;
+/// API keys, webhooks, apps, invitations and promoter links record their maker, and end with the maker's role.
+pub const MAKERS: u32 = 14;

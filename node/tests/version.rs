@@ -9,7 +9,8 @@ fn the_version_names_a_commit_of_this_repository() {
     let output = String::from_utf8(output).unwrap();
     let rest = output.trim().strip_prefix(concat!("usher ", env!("CARGO_PKG_VERSION"))).unwrap();
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    if root.join(".git").exists() {
+    let has_git = Command::new("git").arg("--version").output().is_ok();
+    if has_git && root.join(".git").exists() {
         let commit = rest.strip_prefix(" (commit ").and_then(|rest| rest.strip_suffix(')')).expect(&output);
         let kind = Command::new("git").current_dir(root).args(["cat-file", "-t", commit]).output().unwrap();
         assert_eq!(String::from_utf8_lossy(&kind.stdout).trim(), "commit", "{output}");

@@ -233,6 +233,7 @@ impl Cluster {
             status.role = Role::Damaged;
         }
         let Some(core) = node.core.get() else { return status };
+        let can_commit = !node.is_leader_unable_to_commit();
         let metrics = core.raft.metrics();
         let metrics = metrics.borrow_watched();
         status.role = match metrics.state {
@@ -255,7 +256,7 @@ impl Cluster {
                 node.hears_leader()
             }
         };
-        status.leader = metrics.current_leader.filter(|_| current);
+        status.leader = metrics.current_leader.filter(|_| current && can_commit);
         status.term = metrics.current_term;
         // Includes the commit index reported by the leader, which shows whether this node is behind.
         status.committed = metrics.local_committed.max(metrics.cluster_committed).map_or(0, |id| id.index);
@@ -375,7 +376,8 @@ impl Cluster {
         self.0.change_membership(Change::Promote { node }).await.map(drop)
     }
 
-    /// Removes a voter or a learner from the cluster. Fails for the last voter.
+    /// Removes a voter or a learner from the cluster, unless it has left already. Refuses to leave the cluster without
+    /// a running majority.
     pub async fn remove(&self, node: u64) -> Result<(), Error> {
         self.0.change_membership(Change::Remove { node }).await.map(drop)
     }

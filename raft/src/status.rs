@@ -54,8 +54,8 @@ pub struct Status {
     pub role: Role,
     /// Why the node stays out of the cluster, if it has lost durable data.
     pub damaged: Option<String>,
-    /// The leader's id, if the leader was heard within twice the election timeout. The leader reports itself only if it
-    /// has heard a majority in that time.
+    /// The leader's id, if a write can be committed: the leader was heard within twice the election timeout, it has
+    /// heard a majority in that time, and its log entries do not stay uncommitted.
     pub leader: Option<u64>,
     pub term: u64,
     /// The members of the newest membership that the node knows.

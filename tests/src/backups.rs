@@ -45,7 +45,7 @@ impl BackupTarget {
     pub async fn bucket() -> Self {
         let mut target = Self::folder();
         let Some(rclone) = rclone() else {
-            assert!(std::env::var_os("CI").is_none(), "rclone is not installed; .ci/install installs it");
+            assert!(std::env::var_os("CI").is_none(), "rclone is not installed");
             crate::report_skipped("the backup to an S3 bucket, because rclone is not installed; a folder was used");
             return target;
         };

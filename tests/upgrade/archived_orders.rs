@@ -6,6 +6,7 @@ use tests::buyers::send_with_retries;
 use tests::fixture::text;
 use tests::harness::{Cluster, Setup, WAIT_TIMEOUT, unique_key};
 use tests::http::Call;
+use tests::needs::lacks;
 use tests::released::{ReleaseFixture, compare};
 use tests::waiting::until;
 
@@ -13,7 +14,7 @@ use crate::records::assert_equal_digests;
 use crate::{old_binary, replace_binary, wait_for_newest_rules};
 
 /// The orders of a showtime that is archived in the release's data.
-const ORDERS: &str = "/api/v1/orders?showtime=sht_01ma4jsvbn000aveznrxaaepye&limit=100&consistency=linearizable";
+const ORDERS: &str = "/api/v1/orders?showtime=sht_01magzh0rq000erxyarhnaafq4&limit=100&consistency=linearizable";
 
 /// Edits an archived order through one node, waits until the leader has archived it again, and compares all nodes.
 async fn edit_and_archive(cluster: &Cluster, released: &ReleaseFixture, through: usize, day: i64) {
@@ -45,6 +46,9 @@ async fn edit_and_archive(cluster: &Cluster, released: &ReleaseFixture, through:
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn are_edited_and_archived_again_by_either_version() {
+    if lacks(&ReleaseFixture::NEEDS) {
+        return;
+    }
     let (old, released) = (old_binary(), ReleaseFixture::open(&ReleaseFixture::commits()[0]));
     let setup = released.configure(Setup::nodes(3).slow_elections().binary(&old), 3);
     let mut cluster = Cluster::start_from_data(setup, &released.operator_key, |node| released.restore_to(node)).await;
@@ -58,12 +62,4 @@ async fn are_edited_and_archived_again_by_either_version() {
     }
     wait_for_newest_rules(&cluster).await;
     edit_and_archive(&cluster, &released, 3, 6).await;
-
-    // Only the new rules close sales under a wrong date. The mixed cluster above has kept equal digests without them.
-    released.set_clock_days(34);
-    let best = json!({ "best_available": { "quantity": 1 } });
-    let hold = Call::post(&format!("/api/v1/showtimes/{}/holds", released.showtime), &best);
-    let is_refused = async || (cluster.call(2, &hold).await.ok()?.json()["reason"] == "date-mismatch").then_some(());
-    until("sales are closed", WAIT_TIMEOUT, is_refused).await;
-    assert_equal_digests(&cluster, cluster.await_status(1).await["committed"].as_u64().unwrap()).await;
 }

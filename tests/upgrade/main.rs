@@ -21,6 +21,7 @@ use tests::buyers::{Buyers, Workload};
 use tests::fixture::{FixtureSpec, SalesFixture, text};
 use tests::harness::{Cluster, Setup, WAIT_TIMEOUT};
 use tests::http::Call;
+use tests::needs::lacks;
 use tests::released::ReleaseFixture;
 use tests::waiting::until;
 
@@ -83,6 +84,9 @@ async fn force_snapshot_catch_up(cluster: &mut Cluster, buyers: &mut Buyers, num
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn node_by_node_while_sales_go_on() {
+    if lacks(&ReleaseFixture::NEEDS) {
+        return;
+    }
     let old = old_binary();
     // Start from the released version's backup, restored by the old binary.
     let released = ReleaseFixture::open(&ReleaseFixture::commits()[0]).restored();
@@ -130,6 +134,8 @@ async fn node_by_node_while_sales_go_on() {
     }
     records.clear(&cluster, 3).await;
     records.write(&cluster, 2).await;
+    // The new rules have added a field to audit entries, and the chain of their hashes must continue across the change.
+    cluster.cli_ok(1, &["audit", "verify"]).await;
     // Records in the new rules' format survive a snapshot.
     force_snapshot_catch_up(&mut cluster, &mut buyers, 2, 1).await;
     records.assert_unchanged(&cluster).await;

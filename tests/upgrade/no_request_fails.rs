@@ -7,6 +7,7 @@ use tokio::time::Instant;
 
 use tests::harness::{Cluster, Setup, WAIT_TIMEOUT};
 use tests::http::{Call, call};
+use tests::needs::lacks;
 use tests::payers::OnlineSale;
 use tests::provider::Provider;
 use tests::readback::orders;
@@ -32,6 +33,9 @@ async fn behind_haproxy() {
 }
 
 async fn upgrade_behind(kind: Kind) {
+    if lacks(&[kind.need()]) {
+        return;
+    }
     let mut provider = Provider::prepare();
     let setup = Setup::nodes(3).binary(&old_binary()).with("http", "trusted_proxies", vec!["127.0.0.1"]).exclusive();
     let mut cluster = Cluster::start(provider.configure(setup)).await;

@@ -18,8 +18,8 @@ use crate::content::EmailContent;
 const FUEL: u64 = 100_000;
 /// The deepest nesting of conditions.
 const DEPTH_MAX: usize = 50;
-/// The most words and operator characters in one tag, and the most `elif` tags in one template. `minijinja` uses a stack
-/// frame for each of them, and a stack overflow would end the node.
+/// The most words and operator characters in one tag, and the most `elif` tags in one template. `minijinja` uses a
+/// stack frame for each of them, and a stack overflow would end the node.
 const TAG_TOKENS_MAX: usize = 300;
 const ELIFS_MAX: usize = 200;
 /// Rendering fails if the output exceeds this size, which is five times that of the longest HTML template.

@@ -2,6 +2,7 @@
 //! programme, search, and the example data that a new organization can try.
 
 pub(crate) mod blocks;
+pub(crate) mod booked;
 pub(crate) mod brand;
 pub(crate) mod events;
 pub(crate) mod example;

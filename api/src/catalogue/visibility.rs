@@ -1,5 +1,5 @@
 //! Who can see what in the catalogue: staff see everything of their organization, and everybody else sees what is
-//! public.
+//! public. `booked` has the one exception, for the holders of tickets.
 //!
 //! Invariant: a resource that the caller may not see is treated as if it did not exist.
 

@@ -1,9 +1,12 @@
 //! The people who share an address, and asking which of them is meant.
+//!
+//! Only staff and the owner of an address are asked, because the question reveals that the address is a customer's.
+//! Everybody else gets the same answer whether or not the address is known.
 
-use booking::State;
 use booking::customers::Customer;
 use booking::ids::{CustomerId, OrganizationId};
 use booking::selling::orders::Buyer;
+use booking::{Added, State};
 use serde::Serialize;
 use serde_json::json;
 use utoipa::ToSchema;
@@ -31,15 +34,27 @@ impl NamedJson {
     }
 }
 
-/// Refuses a buyer whose address is known only under other names, unless their `answer` leaves no doubt. A caller who
-/// wants to be asked is also asked about a buyer without a name.
-pub(crate) fn ask_who(
+fn may_know_address(caller: &Caller, organization: OrganizationId, email: &str) -> bool {
+    caller.can_sell(organization) || caller.proved().is_some_and(|proved| proved.user.has_email(email))
+}
+
+/// Settles who is meant if the buyer's address is known only under other names. A caller who may know that is refused,
+/// unless their `answer` leaves no doubt. If they want to be asked, that includes a buyer without a name.
+///
+/// For any other caller, another name means another person. That is the smaller mistake: two records of one person can
+/// be merged, whereas a membership on somebody else's record benefits the wrong person.
+pub(crate) fn settle_who_is_meant(
     state: &State,
     caller: &Caller,
     organization: OrganizationId,
-    (buyer, answer): (&Buyer, Option<IfNameDiffers>),
+    buyer: &mut Buyer,
+    answer: Option<IfNameDiffers>,
 ) -> Result<(), Problem> {
-    let (email, all) = (&*buyer.email, state.customers_by_email(organization, &buyer.email));
+    if !may_know_address(caller, organization, &buyer.email) {
+        buyer.is_by_name = Added((answer != Some(IfNameDiffers::SamePerson)).then_some(()));
+        return Ok(());
+    }
+    let email = &*buyer.email;
     let is_named = state.customers_by_email(organization, email).any(|customer| !customer.details.name.is_empty());
     let is_unnamed = answer == Some(IfNameDiffers::Ask) && buyer.name.is_empty() && is_named;
     if answer == Some(IfNameDiffers::OtherPerson)
@@ -54,30 +69,21 @@ pub(crate) fn ask_who(
             Ok(())
         };
     }
-    let problem =
-        Kind::Conflict.detail("this address is known under another name: say who is meant").with_reason("name-differs");
+    let all = state.customers_by_email(organization, email);
     let customers: Vec<_> = if caller.can_sell(organization) {
         all.map(|customer| NamedJson::new(customer)).collect()
-    } else if caller.proved().is_some_and(|proved| proved.user.has_email(email)) {
-        all.filter_map(|customer| NamedJson::for_address(state, customer.id, email)).collect()
     } else {
-        return Err(problem);
+        all.filter_map(|customer| NamedJson::for_address(state, customer.id, email)).collect()
     };
+    let problem =
+        Kind::Conflict.detail("this address is known under another name: say who is meant").with_reason("name-differs");
     Err(problem.with("customers", json!(customers)))
 }
 
-/// Refuses a buyer who would join a household with neither a payment nor proof of its address.
-pub(crate) fn check_free_joining(
-    state: &State,
-    caller: &Caller,
-    organization: OrganizationId,
-    buyer: &Buyer,
-) -> Result<(), Problem> {
-    let is_joining = buyer.is_by_name.is_some() && state.name_differs(organization, &buyer.email, &buyer.name);
-    let has_proved = caller.proved().is_some_and(|proved| proved.user.has_email(&buyer.email));
-    if is_joining && !has_proved && !caller.can_sell(organization) {
-        let detail = "another person can be added to this address only after signing in with it";
-        return Err(Kind::Conflict.detail(detail).with_reason("address-unproved"));
+/// Keeps a stranger out of a household when there is nothing to pay. Their order goes to the record that the address
+/// has.
+pub(crate) fn prevent_free_joining(caller: &Caller, organization: OrganizationId, buyer: &mut Buyer) {
+    if !may_know_address(caller, organization, &buyer.email) {
+        buyer.is_by_name = Added(None);
     }
-    Ok(())
 }

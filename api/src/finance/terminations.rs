@@ -9,7 +9,7 @@ use booking::command::{ChangeTermination, DeclareTermination, TerminationChange}
 use booking::finance::terminations::{Contract, Declaration, Effect, Ending, Obstacle, Termination, TerminationState};
 use booking::ids::{MembershipId, OrderId, OrganizationId, RefundId, TerminationId};
 use booking::selling::orders::Buyer;
-use booking::{Added, State, rules_version};
+use booking::{Added, State};
 use documents::time;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -127,7 +127,8 @@ struct EffectJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date)]
     last_day: Option<String>,
-    /// Whether another period takes the place of one that is withdrawn from.
+    /// Whether another period takes the place of one that is withdrawn from. Only staff, and a caller who has signed in
+    /// with the member's address or has their `X-Member-Token`, are told: an order's token does not prove its address.
     stays_member: bool,
     /// The part of `refund` that is only taken off an unpaid invoice; absent if nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -281,6 +282,18 @@ impl TerminationJson {
             ..Self::for_stranger(one)
         }
     }
+
+    /// For staff, or for the holder of the contract. Anybody can order with a member's address, so the order alone does
+    /// not entitle its buyer to know that the address has another membership.
+    fn for_caller(app: &App, state: &State, (caller, headers): (&Caller, &HeaderMap), one: &Termination) -> Self {
+        let mut json = Self::new(state, one);
+        if let Some((effect, order)) = json.effect.as_mut().zip(one.order.and_then(|id| state.order(id))) {
+            let proved = proof::proved(app, state, (caller, headers), Some(one.organization)).ok().flatten();
+            let has_address = proved.is_some_and(|proved| proved.email.eq_ignore_ascii_case(&order.buyer.email));
+            effect.stays_member &= has_address || caller.can_sell(one.organization);
+        }
+        json
+    }
 }
 
 fn due(state: &State, one: &Termination) -> Option<i64> {
@@ -297,10 +310,19 @@ fn is_own(app: &App, state: &State, (caller, headers): (&Caller, &HeaderMap), no
     is_member || notice.order.and_then(|id| state.order(id)).is_some_and(|order| caller.is_buyer_of(app, order))
 }
 
-fn json(app: &App, id: TerminationId, is_shown: bool) -> Result<TerminationJson, Problem> {
+fn json(
+    app: &App,
+    caller: (&Caller, &HeaderMap),
+    id: TerminationId,
+    is_shown: bool,
+) -> Result<TerminationJson, Problem> {
     app.find_written(|state| {
         let one = state.termination(id)?;
-        Some(if is_shown { TerminationJson::new(state, one) } else { TerminationJson::for_stranger(one) })
+        Some(if is_shown {
+            TerminationJson::for_caller(app, state, caller, one)
+        } else {
+            TerminationJson::for_stranger(one)
+        })
     })
 }
 
@@ -333,23 +355,19 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
             refund: None,
             received_at_ms: None,
             restored: Added(None),
-            expected_refund: Added(body.expected_refund.filter(|_| state.follows(rules_version::WHOLE_NOTICES))),
+            expected_refund: Added(body.expected_refund),
         };
         let mut draft = Termination::new(&command, app.now_ms());
         draft.is_proved = is_own(&app, &state, sender, &draft);
         if body.preview {
             let json = if draft.is_proved {
-                TerminationJson::new(&state, &draft)
+                TerminationJson::for_caller(&app, &state, sender, &draft)
             } else {
                 TerminationJson::for_stranger(&draft)
             };
             return ApiResponse::ok(&json);
         }
-        let is_as_shown = |effect: Effect| body.expected_refund.is_none_or(|shown| shown == effect.refund.amount);
-        // Until every node can compare the sums, a notice with another one waits for its link.
-        let can_act =
-            command.expected_refund.is_some() || state.termination_effect(&draft).ok().is_none_or(is_as_shown);
-        command.refund = (draft.is_proved && can_act).then(|| app.mint(RefundId::mint));
+        command.refund = draft.is_proved.then(|| app.mint(RefundId::mint));
         command
     };
     if command.refund.is_none() {
@@ -359,7 +377,7 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     let written = app.write(&request, organization, command).await?;
     // A repeated request finds its contract over and matches nothing, so this asks the stored notice.
     let is_shown = app.find_written(|state| Some(is_own(&app, state, sender, state.termination(written.reply)?)))?;
-    written.created(&json(&app, written.reply, is_shown)?)
+    written.created(&json(&app, sender, written.reply, is_shown)?)
 }
 
 #[derive(Debug, Deserialize)]
@@ -420,7 +438,9 @@ pub(crate) async fn read(
 ) -> Result<ApiResponse, Problem> {
     app.read(request.consistency(Consistency::Linearizable)?).await?;
     authorize(&app, (&request.caller, &request.headers), id).await?;
-    Ok(ApiResponse::ok(&json(&app, id, true)?)?.at_index(app.cluster.applied()).with_body_etag())
+    Ok(ApiResponse::ok(&json(&app, (&request.caller, &request.headers), id, true)?)?
+        .at_index(app.cluster.applied())
+        .with_body_etag())
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
@@ -471,7 +491,7 @@ pub(crate) async fn update(
         _ => return Err(Problem::malformed("body", "", "expected exactly one of state, order and refund_set_off")),
     };
     let command = ChangeTermination { id, organization, change, expected_refund: Added(expected_refund) };
-    app.write(&request, tenant, command).await?.ok(&json(&app, id, true)?)
+    app.write(&request, tenant, command).await?.ok(&json(&app, (&request.caller, request.headers()), id, true)?)
 }
 
 #[derive(Debug, Deserialize, ToSchema)]

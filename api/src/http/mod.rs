@@ -6,6 +6,7 @@
 //! - Who calls: `caller`, `cookies`, `tokens`, `key_usage`, `permissions`, `client_address`, `rate_limits`.
 //! - What handlers extract: `read_request`, `write_request`, `request_context`, `idempotency`, `patch`, `pagination`,
 //!   `rows`.
+//! - Limits on what a request costs in memory: `request_body`, `json_limits`.
 //! - What they return: `response`, `problem`, `outcome`, `masking`, `reasons`, `serde_errors`, `headers`.
 //! - Steps of the middleware: `compression`, `conditional`, `unread_body`, `metrics`.
 //! - Tools for handlers: `blocking_pool`, `public_cache`, `scan`, `ids`, `secrets`.
@@ -22,6 +23,7 @@ pub(crate) mod error;
 pub(crate) mod headers;
 pub(crate) mod idempotency;
 pub(crate) mod ids;
+mod json_limits;
 pub(crate) mod key_usage;
 mod masking;
 pub(crate) mod metrics;
@@ -36,6 +38,7 @@ pub(crate) mod public_cache;
 pub(crate) mod rate_limits;
 pub(crate) mod read_request;
 pub(crate) mod reasons;
+mod request_body;
 pub(crate) mod request_context;
 pub(crate) mod response;
 pub(crate) mod router;
@@ -71,6 +74,7 @@ use middleware::cors::SiteCheck;
 use problem::Problem;
 use rate_limits::RateLimiter;
 use rate_limits::attempts::AttemptLimiter;
+use request_body::BodyMemory;
 use router::RouteMatch;
 use tls::{AcmeCertificate, Certificate};
 use traces::Traces;
@@ -94,6 +98,7 @@ pub(crate) struct HttpState {
     pub(crate) email_attempts: AttemptLimiter,
     /// Open connections per IP address.
     connections: Arc<AddressLimiter>,
+    body_memory: BodyMemory,
     /// `None` for plain HTTP.
     pub(crate) certificate: Option<Certificate>,
     pub(crate) acme_certificate: AcmeCertificate,
@@ -112,6 +117,7 @@ impl HttpState {
             rate_limiter: RateLimiter::new(&config.quotas),
             email_attempts: AttemptLimiter::default(),
             connections: AddressLimiter::new(config.connections_per_address),
+            body_memory: BodyMemory::default(),
             certificate: config.tls.clone().map(Certificate::read).transpose()?,
             acme_certificate: AcmeCertificate::default(),
             traces: Traces::default(),

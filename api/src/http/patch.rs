@@ -6,39 +6,25 @@ use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Map, Value};
 
 use crate::http::problem::{Kind, Problem};
-use crate::http::write_request::{WriteRequest, parse, parse_value};
+use crate::http::write_request::{WriteRequest, parse_value};
 
 /// Applies the merge patch in the request body to `current`. Absent fields stay as they are, and null clears a field or
 /// resets it to its default. Fails if a required field is cleared.
 pub(crate) fn merge<T: Serialize + DeserializeOwned>(request: &WriteRequest, current: &T) -> Result<T, Problem> {
-    request.must_be_json()?;
-    let patch: Map<String, Value> = parse(&request.body)?;
+    let patch: Map<String, Value> = request.untyped_json()?;
     patched(current, &Value::Object(patch))
 }
 
 pub fn patched<T: Serialize + DeserializeOwned>(current: &T, patch: &Value) -> Result<T, Problem> {
-    let mut cleared = Vec::new();
-    collect_cleared(patch, "", &mut cleared);
     let mut merged = serde_json::to_value(current).map_err(|_| Kind::Internal.problem())?;
     json_patch::merge(&mut merged, patch);
     let required = |pointer: &str| Problem::malformed("body", pointer, "this member is required, so it cannot be null");
     parse_value(merged).map_err(|(pointer, detail)| {
         let missing = detail.strip_prefix("missing field `").and_then(|rest| rest.split('`').next());
-        let missing = missing.map(|name| format!("{pointer}/{name}")).filter(|missing| cleared.contains(missing));
-        missing.map_or_else(|| Problem::malformed("body", &pointer, &detail), |missing| required(&missing))
+        let missing = missing.map(|name| format!("{pointer}/{name}"));
+        let cleared = missing.filter(|missing| patch.pointer(missing).is_some_and(Value::is_null));
+        cleared.map_or_else(|| Problem::malformed("body", &pointer, &detail), |missing| required(&missing))
     })
-}
-
-/// Collects the JSON pointers of the fields that a patch sets to null.
-fn collect_cleared(patch: &Value, at: &str, cleared: &mut Vec<String>) {
-    for (field, value) in patch.as_object().into_iter().flatten() {
-        let at = format!("{at}/{field}");
-        if value.is_null() {
-            cleared.push(at);
-        } else {
-            collect_cleared(value, &at, cleared);
-        }
-    }
 }
 
 /// Deserializes a field that may be absent but must not be null.

@@ -8,7 +8,6 @@ use serde_json::Value;
 
 /// The codes of the reasons that the API gives without asking the rules.
 pub const OF_API: &[&str] = &[
-    "address-unproved",
     "after-backup",
     "bad-time-zone",
     "calls-outstanding",

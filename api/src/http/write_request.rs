@@ -4,26 +4,25 @@
 use std::borrow::Cow;
 use std::fmt::Write as _;
 use std::net::IpAddr;
-use std::time::Duration;
 
-use axum::body::{Body, Bytes};
+use axum::body::Bytes;
 use axum::extract::{FromRequest, Request};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use booking::command::{Actor, Idempotency};
 use booking::identity::audit::Origin;
-use futures_util::StreamExt;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use serde_json::de::SliceRead;
-use tokio::time::Instant;
 
 use crate::app::App;
 use crate::http::caller::Caller;
 use crate::http::client_address::{ClientAddress, site_key};
 use crate::http::idempotency;
+use crate::http::json_limits::{check_depth, check_untyped_size};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::query;
+use crate::http::request_body::{self, MemoryShare};
 use crate::http::request_context::RequestContext;
 use crate::http::serde_errors::user_message;
 
@@ -31,18 +30,13 @@ use crate::http::serde_errors::user_message;
 pub(crate) const BODY_BYTES_MAX: usize = 64 * 1024;
 /// The size limit of a seating plan or a picture.
 pub(crate) const PLAN_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// The slowest upload that is accepted, in bytes per second. The web UI and the command line wait accordingly.
-const UPLOAD_RATE_MIN: u64 = 16 * 1024;
-/// However fast an upload has been so far, it may pause for only this many times `Config::body_timeout`.
-const PAUSE_FACTOR: u32 = 3;
-/// The maximum nesting depth of JSON. Seating plans, the deepest documents, have ten levels.
-const DEPTH_MAX: usize = 32;
 
 /// A request that changes state, with its body fully read.
 pub(crate) struct WriteRequest {
     pub(crate) caller: Caller,
     pub(crate) body: Bytes,
     parts: Parts,
+    _memory: MemoryShare,
 }
 
 /// A write request with a large body, such as a seating plan or a picture. Staff may send up to `BYTES_MAX`; others get
@@ -71,8 +65,8 @@ impl WriteRequest {
             return Err(Kind::CrossOrigin.problem());
         }
         let limit = if caller.is_staff() { limit } else { limit.min(BODY_BYTES_MAX) };
-        let body = read_body(&parts.headers, body, limit, app.config.body_timeout).await?;
-        Ok(Self { caller, body, parts })
+        let (body, memory) = request_body::read(app, &parts.headers, body, limit).await?;
+        Ok(Self { caller, body, parts, _memory: memory })
     }
 
     pub(crate) fn headers(&self) -> &HeaderMap {
@@ -141,6 +135,12 @@ impl WriteRequest {
     pub(crate) fn json<T: DeserializeOwned>(&self) -> Result<T, Problem> {
         self.must_be_json()?;
         parse(&self.body)
+    }
+
+    /// Like [`Self::json`], for a `T` that contains a `serde_json::Value`.
+    pub(crate) fn untyped_json<T: DeserializeOwned>(&self) -> Result<T, Problem> {
+        self.must_be_json()?;
+        parse_untyped(&self.body)
     }
 
     /// Like [`Self::json`], for the requests that every sale makes. A valid body is parsed without keeping track of the
@@ -220,69 +220,6 @@ pub(crate) fn is_same_origin(headers: &HeaderMap) -> bool {
     host.is_some_and(|host| text(header::HOST).is_some_and(|own| own.eq_ignore_ascii_case(host)))
 }
 
-/// How long this many bytes of a body may take, at the slowest rate that is accepted.
-pub(crate) fn upload_time(bytes: u64) -> Duration {
-    Duration::from_millis(bytes.min(PLAN_BYTES_MAX as u64) * 1_000 / UPLOAD_RATE_MIN)
-}
-
-/// Reads a body of at most `limit` bytes. It has `grace` to begin with, and earns more time with each byte that
-/// arrives.
-async fn read_body(headers: &HeaderMap, body: Body, limit: usize, grace: Duration) -> Result<Bytes, Problem> {
-    let too_slow = |_| Kind::RequestTimeout.detail(format!("send at least {UPLOAD_RATE_MIN} bytes a second"));
-    let too_large = || Kind::TooLarge.detail(format!("the body can have at most {limit} bytes"));
-    let mut stream = body.into_data_stream();
-    let content_length =
-        headers.get(header::CONTENT_LENGTH).and_then(|v| v.to_str().ok()).and_then(|v| v.parse::<usize>().ok());
-    if content_length.is_some_and(|len| len > limit) {
-        return Err(too_large());
-    }
-    let mut first = Bytes::new();
-    let mut buffer: Vec<u8> = Vec::new();
-    let began = Instant::now();
-    loop {
-        let earned = began + grace + upload_time((first.len() + buffer.len()) as u64);
-        let deadline = earned.min(Instant::now() + grace * PAUSE_FACTOR);
-        let Some(chunk) = tokio::time::timeout_at(deadline, stream.next()).await.map_err(too_slow)? else { break };
-        let chunk = chunk.map_err(|_| Problem::malformed("body", "", "the body ended early"))?;
-        if first.len() + buffer.len() + chunk.len() > limit {
-            return Err(too_large());
-        }
-        // Nearly every body is a single chunk, which is used without copying.
-        if first.is_empty() && buffer.is_empty() {
-            first = chunk;
-            continue;
-        }
-        if buffer.is_empty() {
-            buffer.reserve(content_length.unwrap_or(first.len() + chunk.len()));
-            buffer.extend_from_slice(&std::mem::take(&mut first));
-        }
-        buffer.extend_from_slice(&chunk);
-    }
-    Ok(if buffer.is_empty() { first } else { buffer.into() })
-}
-
-fn is_too_deep(body: &[u8]) -> bool {
-    let (mut depth, mut quoted, mut escaped) = (0_usize, false, false);
-    body.iter().any(|byte| {
-        let literal = std::mem::take(&mut escaped);
-        match byte {
-            b'"' if !literal => quoted = !quoted,
-            b'\\' if quoted => escaped = !literal,
-            b'{' | b'[' if !quoted => depth += 1,
-            b'}' | b']' if !quoted => depth = depth.saturating_sub(1),
-            _ => {}
-        }
-        depth > DEPTH_MAX
-    })
-}
-
-fn check_depth(body: &[u8]) -> Result<(), Problem> {
-    if is_too_deep(body) {
-        return Err(Problem::malformed("body", "", &format!("nested more than {DEPTH_MAX} levels deep")));
-    }
-    Ok(())
-}
-
 /// Parses strict JSON. The problem for an invalid body points to the error.
 pub(crate) fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, Problem> {
     check_depth(body)?;
@@ -290,6 +227,12 @@ pub(crate) fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, Problem> {
     let value = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| malformed_body(&error))?;
     check_end(deserializer)?;
     Ok(value)
+}
+
+/// Like [`parse`], for a `T` that contains a `serde_json::Value`. The number of values is checked first.
+pub(crate) fn parse_untyped<T: DeserializeOwned>(body: &[u8]) -> Result<T, Problem> {
+    check_untyped_size(body)?;
+    parse(body)
 }
 
 fn malformed_body(error: &serde_path_to_error::Error<serde_json::Error>) -> Problem {

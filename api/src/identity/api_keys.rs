@@ -2,6 +2,7 @@
 //! is recorded at most once an hour, after the request that used it was accepted.
 
 use axum::extract::State as AxumState;
+use booking::State;
 use booking::command::{CreateApiKey, RevokeApiKey};
 use booking::identity::api_keys::{ApiKey, Scope};
 use booking::ids::{KeyId, OrganizationId};
@@ -17,6 +18,7 @@ use crate::http::response::ApiResponse;
 use crate::http::tokens::{RederivedSecret, secret_hash};
 use crate::http::write_request::WriteRequest;
 use crate::identity::accounts::confirmation;
+use crate::identity::given_access::MakerJson;
 use crate::json::time::Time;
 
 /// What an API key is allowed to do.
@@ -105,6 +107,9 @@ pub(crate) struct KeyJson {
     created_at: Option<Time>,
     /// Accurate to the hour; null if the key has never been used.
     last_used_at: Option<Time>,
+    /// Absent if the key is older than version 0.8.0, or was made with the cluster secret or by such a key.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    made_by: Option<MakerJson>,
 }
 
 /// The number of leading characters of a secret that stay visible: the `usk_` prefix and 4 more, which reveal 24 of its
@@ -129,7 +134,7 @@ pub(crate) async fn created_secret(app: &App, id: KeyId, index: u64) -> Result<S
     secret.ok_or_else(|| Kind::Conflict.detail("this request has created a key before, which no longer works"))
 }
 
-pub(crate) fn key_json(app: &App, key: &ApiKey) -> KeyJson {
+pub(crate) fn key_json(app: &App, state: &State, key: &ApiKey) -> KeyJson {
     let (secret, ends_ms) = derive_secret(app, key).map_or(("usk_".to_owned(), None), |d| (d.text, d.until_ms));
     KeyJson {
         id: key.id,
@@ -142,6 +147,7 @@ pub(crate) fn key_json(app: &App, key: &ApiKey) -> KeyJson {
         prefix: prefix(&secret),
         created_at: Some(Time(key.created_at_ms)),
         last_used_at: key.used_at_ms.map(Time),
+        made_by: MakerJson::new(state, *key.maker),
     }
 }
 
@@ -171,6 +177,10 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     let written = app.commit(&request, organization, command).await?;
     let id = &written.reply;
     let secret = created_secret(&app, *id, written.index).await?;
+    let made_by = {
+        let state = app.cluster.state();
+        MakerJson::new(&state, state.api_key(*id).and_then(|key| *key.maker))
+    };
     let json = KeyJson {
         id: *id,
         organization,
@@ -182,6 +192,7 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
         secret: Some(secret),
         created_at: None,
         last_used_at: None,
+        made_by,
     };
     written.created(&json)
 }
@@ -195,7 +206,7 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let limit = query.limit()?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let keys = query.sorted(sort, state.api_keys(organization), |k| k.id)?;
-    Ok(state.ok(&page(keys, limit, |k| k.id, |k| key_json(&app, k)))?.with_body_etag())
+    Ok(state.ok(&page(keys, limit, |k| k.id, |k| key_json(&app, &state, k)))?.with_body_etag())
 }
 
 #[utoipa::path(delete, path = "/api/v1/keys/{key}", tag = "Organization", summary = "Revoke an API key",

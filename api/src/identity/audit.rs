@@ -72,7 +72,7 @@ pub(crate) struct AuditEntryJson {
     /// The object's present date, if it is a showtime.
     #[serde(skip_serializing_if = "Option::is_none")]
     performance: Option<PerformanceJson>,
-    /// The fields that were changed. They are not part of the hash.
+    /// The fields that were changed. The hash covers them in entries from version 0.8.0 on.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     changes: Vec<ChangeJson>,
 }

@@ -5,6 +5,7 @@ pub(crate) mod accounts;
 pub(crate) mod api_keys;
 pub(crate) mod audit;
 pub(crate) mod audit_changes;
+pub(crate) mod given_access;
 pub(crate) mod openid;
 pub(crate) mod organizations;
 pub(crate) mod privacy;

@@ -143,11 +143,12 @@ pub(crate) struct BuyerJson {
     pub(crate) if_name_differs: Option<IfNameDiffers>,
 }
 
-/// Who is meant if the e-mail address is known only under other names. `ask` refuses with the reason `name-differs`,
-/// and with the `customers` if the caller is staff or has proved the address. It is the default for a membership or a
-/// new subscription; other orders are asked about only at the box office. An `other_person` becomes a new customer in
-/// that household, in the shop once they have paid. If there is nothing to pay, they must have proved the address
-/// (`address-unproved`). `same_person` is refused with `name-needed` if several people have the address.
+/// Who is meant if the e-mail address is known only under other names. `ask` refuses with the reason `name-differs` and
+/// the `customers`. It is the default for a membership or a new subscription; other orders are asked about only at the
+/// box office. An `other_person` becomes a new customer in that household, in the shop once they have paid.
+/// `same_person` is refused with `name-needed` if several people have the address. A caller who is not staff and has
+/// not proved the address is never refused: `ask` then means `other_person`, and an order with nothing to pay goes to
+/// the customer who has the address.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum IfNameDiffers {

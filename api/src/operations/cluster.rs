@@ -1,4 +1,4 @@
-//! `/api/v1/cluster`: routes with which operators inspect and manage the cluster.
+//! `/api/v1/cluster`: routes with which operators found and inspect the cluster.
 
 use std::sync::atomic::Ordering;
 
@@ -16,10 +16,10 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Id, ReadRequest};
+use crate::http::read_request::ReadRequest;
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
-use crate::identity::{audit, organizations};
+use crate::identity::organizations;
 use crate::json::time::Time;
 use crate::operations::conditions::source::{observe, own_facts};
 use crate::operations::conditions::view::{ConditionJson, conditions_json};
@@ -86,11 +86,9 @@ pub(crate) struct ThisNodeJson {
     sockets: u64,
     /// Requests answered since the node started.
     requests: u64,
-    /// The node's request counters. Missing if the node runs an older version.
-    #[schema(required = false)]
+    /// The node's request counters.
     traffic: Traffic,
-    /// The time by the machine's own clock. Missing if the node runs an older version.
-    #[schema(required = false)]
+    /// The time by the machine's own clock.
     clock: Time,
 }
 
@@ -113,12 +111,6 @@ pub(crate) enum NodeQuery {
     Ping,
 }
 
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct DrainingBody {
-    draining: bool,
-}
-
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Cluster)]
 pub(crate) struct ClusterJson {
@@ -137,34 +129,8 @@ pub(crate) struct ClusterJson {
     /// Missing while there is no leader.
     #[serde(skip_serializing_if = "Option::is_none")]
     time: Option<TimeJson>,
-    /// The active health conditions. Missing if the node runs an older version.
-    #[schema(required = false)]
+    /// The active health conditions.
     conditions: Vec<ConditionJson>,
-}
-
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct AddBody {
-    /// Host and port where the node listens for other nodes.
-    #[schema(examples("10.0.0.4:7001"))]
-    address: String,
-}
-
-#[derive(Debug, Serialize, ToSchema)]
-pub(crate) struct NodeIdJson {
-    id: String,
-}
-
-#[derive(Debug, Default, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct LeaderBody {
-    /// ID of a voting member; by default the one with the most recent log.
-    node: Option<String>,
-}
-
-#[derive(Debug, Serialize, ToSchema)]
-pub(crate) struct LeaderJson {
-    leader: String,
 }
 
 /// Digest of the state at a log index: the same on all nodes.
@@ -313,87 +279,6 @@ pub(crate) async fn read(AxumState(app): AxumState<App>) -> Result<ApiResponse, 
         conditions: conditions_json(&app, &observation),
     };
     Ok(ApiResponse::ok(&body)?.at_index(body.applied))
-}
-
-#[utoipa::path(put, path = "/api/v1/cluster/nodes/{node}/draining", tag = "Cluster",
-    summary = "Take a node out of service, or back into service",
-    description = "`readyz` then returns 503, so that load balancers stop sending requests. The node accepts no new \
-        live connections and hands over leadership, but keeps its copy of the data up to date and still answers \
-        requests. Lasts until it is undone or the node restarts.", request_body = DrainingBody,
-    responses((status = 200, description = "The node's status", body = ThisNodeJson)))]
-pub(crate) async fn drain(
-    AxumState(app): AxumState<App>,
-    Id(node): Id<u64>,
-    request: WriteRequest,
-) -> Result<ApiResponse, Problem> {
-    let DrainingBody { draining } = request.json()?;
-    must_be_member(&app, node).await?;
-    let reported = query_node(&app, node, NodeQuery::Drain(draining)).await;
-    let reported = reported.ok_or_else(|| Kind::Conflict.detail("the node does not answer"))?;
-    if draining && app.cluster.status().leader == Some(node) {
-        // The transfer fails in a single-node cluster, where the drained node has to stay the leader.
-        drop(app.cluster.transfer_leader(None).await);
-    }
-    let audit_action = if draining { Action::NodeDrained } else { Action::NodeResumed };
-    audit::record(&app, &request, audit_action, node.to_string()).await;
-    ApiResponse::ok(&reported)
-}
-
-#[utoipa::path(post, path = "/api/v1/cluster/nodes", tag = "Cluster", summary = "Add a node",
-    description = "The node joins as a learner. It must be running and not belong to a cluster.",
-    request_body = AddBody, responses((status = 201, description = "The node's ID", body = NodeIdJson)))]
-pub(crate) async fn add(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let body: AddBody = request.json()?;
-    let id = app.cluster.add_learner(&body.address).await?;
-    audit::record(&app, &request, Action::NodeAdded, id.to_string()).await;
-    ApiResponse::created(&NodeIdJson { id: id.to_string() })
-}
-
-#[utoipa::path(delete, path = "/api/v1/cluster/nodes/{node}", tag = "Cluster", summary = "Remove a node",
-    responses((status = 204, description = "Removed")))]
-pub(crate) async fn remove(
-    AxumState(app): AxumState<App>,
-    Id(node): Id<u64>,
-    request: WriteRequest,
-) -> Result<ApiResponse, Problem> {
-    request.no_body()?;
-    must_be_member(&app, node).await?;
-    app.cluster.remove(node).await?;
-    audit::record(&app, &request, Action::NodeRemoved, node.to_string()).await;
-    Ok(ApiResponse::no_content())
-}
-
-#[utoipa::path(post, path = "/api/v1/cluster/nodes/{node}/promote", tag = "Cluster",
-    summary = "Make a node a voting member", description = "409 `conflict` until the node has caught up.",
-    responses((status = 200, description = "The node's ID", body = NodeIdJson)))]
-pub(crate) async fn promote(
-    AxumState(app): AxumState<App>,
-    Id(node): Id<u64>,
-    request: WriteRequest,
-) -> Result<ApiResponse, Problem> {
-    request.no_body()?;
-    must_be_member(&app, node).await?;
-    app.cluster.promote(node).await?;
-    audit::record(&app, &request, Action::NodePromoted, node.to_string()).await;
-    ApiResponse::ok(&NodeIdJson { id: node.to_string() })
-}
-
-async fn must_be_member(app: &App, node: u64) -> Result<(), Problem> {
-    // Uses the leader's member list, because this node may not know yet about a node that has just joined.
-    let is_member = app.cluster.members().await.iter().any(|m| m.id == node);
-    if is_member { Ok(()) } else { Err(Kind::NotFound.detail("the cluster has no such node")) }
-}
-
-#[utoipa::path(post, path = "/api/v1/cluster/leader", tag = "Cluster", summary = "Transfer leadership to another node",
-    request_body(content = Option<LeaderBody>),
-    responses((status = 200, description = "The new leader", body = LeaderJson)))]
-pub(crate) async fn transfer(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let body: LeaderBody = if request.body.is_empty() { LeaderBody::default() } else { request.json()? };
-    let malformed = |_| Problem::malformed("body", "/node", "expected a node id");
-    let to = body.node.map(|n| n.parse::<u64>().map_err(malformed)).transpose()?;
-    let leader = app.cluster.transfer_leader(to).await?;
-    audit::record(&app, &request, Action::LeaderMoved, leader.to_string()).await;
-    ApiResponse::ok(&LeaderJson { leader: leader.to_string() })
 }
 
 #[utoipa::path(get, path = "/api/v1/cluster/digest", tag = "Cluster", summary = "Get a digest of the state",

@@ -28,7 +28,7 @@ pub(crate) struct Health {
 pub(crate) struct Readiness {
     ready: bool,
     /// Why it is not ready: `draining`, `not-joined`, `damaged`, `no-leader`, `removed`, `behind`,
-    /// `stopped`.
+    /// `stopped`. `no-leader` also means a leader that cannot commit a write.
     reasons: Vec<&'static str>,
     /// IDs of the cluster secrets that are valid on this node, newest first. They reveal nothing about the secrets.
     secrets: Vec<String>,

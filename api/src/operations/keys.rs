@@ -54,7 +54,7 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     let result = app.cluster.propose(None, Request { actor: Actor::Node, idempotency, command, origin }).await?;
     let id = *result.reply()?;
     let secret = api_keys::created_secret(&app, id, result.index).await?;
-    let mut json = app.must_find(|state| state.api_key(id).map(|key| api_keys::key_json(&app, key))).await?;
+    let mut json = app.must_find(|state| state.api_key(id).map(|key| api_keys::key_json(&app, state, key))).await?;
     json.secret = Some(secret);
     tracing::warn!(key = %id, "an API key with all scopes was created with the cluster secret");
     Ok(ApiResponse::created(&json)?.with_result(&result))

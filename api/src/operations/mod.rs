@@ -9,6 +9,7 @@ pub(crate) mod conditions;
 pub(crate) mod continuous_backup;
 pub(crate) mod health;
 pub(crate) mod keys;
+pub(crate) mod members;
 pub(crate) mod metrics;
 pub(crate) mod resealing;
 pub(crate) mod spans;

@@ -38,7 +38,7 @@ pub(crate) struct TimeJson {
 struct ClockJson {
     node: String,
     public_url: String,
-    /// How far the node's clock is ahead of cluster time. Null if the node does not answer or runs an older version.
+    /// How far the node's clock is ahead of cluster time. Null if the node does not answer.
     offset_ms: Option<i64>,
 }
 

@@ -273,7 +273,7 @@ pub(crate) async fn bulk(AxumState(app): AxumState<App>, request: WriteRequest) 
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
     let mut body: BulkBody = request.json()?;
-    if request.json::<serde_json::Value>()?.pointer("/voucher/max_uses").is_none() {
+    if request.untyped_json::<serde_json::Value>()?.pointer("/voucher/max_uses").is_none() {
         body.voucher.max_uses = Some(1);
     }
     let invalid = |detail: String, pointer: &str| Err(Kind::RuleViolated.detail(detail).with("pointer", pointer));

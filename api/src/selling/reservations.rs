@@ -172,12 +172,12 @@ async fn command(app: &App, request: &WriteRequest) -> Result<Reserve, Problem> 
         (None, minutes) => ReservationEnd::BeforeStart(minutes.unwrap_or(DEFAULT_MINUTES_BEFORE)),
     };
     let (phone, language) = (phone.map(Into::into), language.map(Into::into));
-    let buyer =
+    let mut buyer =
         people::parse_buyer(&BuyerJson { name: name.into(), email: email.into(), phone, language, if_name_differs })?;
     if let Some(answer) = if_name_differs.filter(|_| customer.is_none()) {
         let state = app.read(Consistency::Linearizable).await?;
         if ![hold].into_iter().chain(moves).any(|id| state.is_reserved_for(id, &buyer)) {
-            household::ask_who(&state, &request.caller, organization, (&buyer, Some(answer)))?;
+            household::settle_who_is_meant(&state, &request.caller, organization, &mut buyer, Some(answer))?;
         }
     }
     Ok(Reserve {

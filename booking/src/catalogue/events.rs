@@ -7,7 +7,8 @@ use crate::catalogue::{Event, EventDetails, EventState, images, questions};
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{CreateEvent, DeleteEvent, SetPromoterLink, UpdateEvent, text};
-use crate::ids::{EventId, OrganizationId, ShowtimeId};
+use crate::identity::given_access::AccessId;
+use crate::ids::{EventId, OrganizationId, ShowtimeId, UserId};
 use crate::messages::sale_alerts;
 use crate::selling::exchanges::ExchangeRule;
 use crate::selling::waitlist::joining;
@@ -76,6 +77,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateEvent) -> Re
         changed_at_ms: cx.now_ms,
         intervals: c.intervals,
         promoter_link: Added(None),
+        promoter_link_maker: Added(None),
     });
     images::update_uses(state, cx, &[], &c.details.images);
     state.catalogue.events.insert(&mut cx.journal, c.id, event.clone());
@@ -149,7 +151,19 @@ impl State {
 pub(crate) fn set_promoter_link(state: &mut State, cx: &mut Context, c: &SetPromoterLink) -> Result<(), Rejection> {
     if find(state, c.event, c.organization)?.promoter_link.is_some() != c.is_on {
         let link = c.is_on.then_some(cx.at.index);
-        state.catalogue.events.update(&mut cx.journal, c.event, |event| *event.promoter_link = link);
+        let maker = if c.is_on {
+            state.maker_of_new(AccessId::PromoterLink(c.event), c.organization, cx.actor)?
+        } else {
+            Added(None)
+        };
+        state.catalogue.events.update(&mut cx.journal, c.event, |event| {
+            *event.promoter_link = link;
+            event.promoter_link_maker = maker;
+        });
     }
     Ok(())
+}
+
+pub(crate) fn set_promoter_link_maker(state: &mut State, cx: &mut Context, id: EventId, maker: UserId) {
+    state.catalogue.events.update(&mut cx.journal, id, |event| *event.promoter_link_maker = Some(maker));
 }

@@ -26,6 +26,7 @@ use crate::finance::money::Currency;
 use crate::finance::refunds::RefundRule;
 use crate::finance::refunds::choice::BuyerChoice;
 use crate::finance::refunds::showtime::RefundProgress;
+use crate::identity::given_access::Maker;
 use crate::ids::{EventId, OrganizationId, PlanId, ShowtimeId};
 use crate::messages::showtime::NotificationProgress;
 use crate::selling::exchanges::ExchangeRule;
@@ -153,6 +154,7 @@ pub struct Event {
     pub intervals: Added<u8, 9>,
     /// The log index at which the link to its figures was created. The link's token is derived from it.
     pub promoter_link: Added<u64, 10>,
+    pub promoter_link_maker: Maker,
 }
 
 /// Whether a buyer's choice may leave an orphan seat: a single free seat between taken ones.

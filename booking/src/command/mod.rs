@@ -34,7 +34,7 @@ pub use crate::catalogue::briefings::SetBriefing;
 pub use payloads::accounts::{
     AddPasskey, AskLink, AskSignInLink, BeginSession, DeleteUser, EndSessions, FollowLink, FollowSignInLink, Invite,
     RemovePasskey, RemoveSecondFactor, ReportAction, RevokeInvitation, SetOperator, SetPassword, SetRole,
-    SetSecondFactor, TransferOwnership, UpdateUser,
+    SetSecondFactor, TakeOverAccess, TransferOwnership, UpdateUser,
 };
 pub use payloads::archive::{ArchiveOrders, ArchiveRecords, GiveUpSegment, RecallOrders};
 pub use payloads::backups::{

@@ -40,7 +40,7 @@ use crate::finance::{bank_transfers, books, lost_sales, merchants, payments, ref
 use crate::identity::audit::drafts::{self, account_entry, entry};
 use crate::identity::audit::{self, Action as A, AuditLog};
 use crate::identity::openid::{self, Client};
-use crate::identity::{accounts, api_keys, organizations, privacy};
+use crate::identity::{accounts, api_keys, given_access, organizations, privacy};
 use crate::ids::{
     CustomerId, EntryId, KeyId, LinkId, MailingId, MembershipId, OrderId, OrganizationId, PlanId, SessionId,
     ShowtimeId, SigningKeyId, UserId,
@@ -54,9 +54,9 @@ use crate::operations::{backups, certificates};
 use crate::rules_version::{
     ARCHIVE, ARCHIVE_GAPS, ATTENDEES, AUDITED_EXPORTS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES,
     CHANGE_FEED, CORRECTIONS, CUSTOMERS, DATE_MISMATCH, EXCHANGES, FIRST_RULES_VERSION as FIRST, FRONT_OF_HOUSE,
-    HOLD_CHANGES, HOLDER_TRANSFERS, LETTERS, LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES,
-    NAMED_CREDIT, NAMED_LOSSES, ONE_LINK, ORDER_LINES, PACKAGES, PERIODS, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES,
-    RECONCILIATION, REMOTE_PAYMENTS, REPLACED_ORDERS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, TERMINATIONS,
+    HOLD_CHANGES, HOLDER_TRANSFERS, LETTERS, LOST_CHANGES, LOST_SALES, MAIL_SERVER, MAKERS, MEMBERSHIPS, MERCHANTS,
+    MESSAGES, NAMED_CREDIT, NAMED_LOSSES, ONE_LINK, ORDER_LINES, PACKAGES, PERIODS, PRICE_DEFAULTS, PROMOTER_LINKS,
+    QUEUES, RECONCILIATION, REMOTE_PAYMENTS, REPLACED_ORDERS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, TERMINATIONS,
     UPDATED_BOOKINGS, WAITLISTS, WHOLE_IMPORTS, WITHDRAWALS,
 };
 use crate::selling::door::{self, Scanned};
@@ -1567,5 +1567,13 @@ commands! {
         since: WHOLE_IMPORTS, priority: New, weight: ALONE,
         audit: entry(c.organization, A::GiftsImported, c.organization).with_count(c.rows.len()),
         lost: Listed(T::Customers),
+    }
+    /// Makes an owner the maker of keys and other access. A restore repeats the removal of the former maker, so it has
+    /// to repeat this too, or the keys would end.
+    225 TakeOverAccess(TakeOverAccess) -> () {
+        rule: given_access::take_over(state, cx, c)?,
+        since: MAKERS, priority: New, weight: 16,
+        audit: entry(c.organization, A::AccessTakenOver, c.organization).with_count(c.ids.len()),
+        lost: Repeated(T::Access),
     }
 }

@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{CreateApiKey, RevokeApiKey, text};
-use crate::ids::{KeyId, OrganizationId};
+use crate::identity::given_access::{AccessId, Maker};
+use crate::ids::{KeyId, OrganizationId, UserId};
 use crate::limits;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
@@ -67,6 +68,7 @@ pub struct ApiKey {
     pub created_at_ms: u64,
     /// When the key was last used, accurate to an hour ([`crate::limits::KEY_USAGE_INTERVAL_MS`]).
     pub used_at_ms: Option<u64>,
+    pub maker: Maker,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -134,6 +136,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateApiKey) -> R
         expires_at_ms: c.expires_at_ms,
         created_at_ms: cx.now_ms,
         used_at_ms: None,
+        maker: state.maker_of_new(AccessId::ApiKey(c.id), c.organization, cx.actor)?,
     };
     state.api_keys.all.insert(&mut cx.journal, c.id, Arc::new(key));
     cx.changes.push(Change::ApiKeyChanged(c.id));
@@ -146,6 +149,10 @@ pub(crate) fn revoke(state: &mut State, cx: &mut Context, c: &RevokeApiKey) -> R
     state.api_keys.all.remove(&mut cx.journal, c.id);
     cx.changes.push(Change::ApiKeyChanged(c.id));
     Ok(c.id)
+}
+
+pub(super) fn set_maker(state: &mut State, cx: &mut Context, id: KeyId, maker: UserId) {
+    state.api_keys.all.update(&mut cx.journal, id, |key| *key.maker = Some(maker));
 }
 
 /// Sets `used_at_ms` of each key to now. A key that was marked within the last hour is skipped, since several nodes may

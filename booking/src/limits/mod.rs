@@ -183,6 +183,8 @@ pub const USERS_MAX: usize = 1_000_000;
 pub const ROLES_PER_USER_MAX: usize = 50;
 /// Members plus open invitations per organization.
 pub const STAFF_MAX: usize = 1_000;
+/// API keys, webhooks, apps, invitations and report links that an owner can take over in one request.
+pub const ACCESS_TAKEN_OVER_MAX: usize = 1_000;
 /// Sessions per user. A further sign-in ends the oldest session.
 pub const SESSIONS_PER_USER_MAX: usize = 20;
 /// Lifetime of a session: 30 days.

@@ -115,7 +115,8 @@ pub(crate) const NOT_BY_CUSTOMERS: &str = "\
     AddImage CreateVouchers UpdateVoucher DeleteVoucher CreateShowtimes ReportRefund ReportTaskError \
     RetryTask ResolveTask RefundShowtime ScanTicket RotateTicketKey Invite RevokeInvitation SetRole \
     SetOperator AddSigningKey CreateClient UpdateClient DeleteClient UpdateOrganization Reseat ReportMessage \
-    RetryMessage TransferOwnership MarkKeysUsed ReportAction PurgeAuditEntries SetWaitlist OfferSeats \
+    RetryMessage TransferOwnership TakeOverAccess \
+    MarkKeysUsed ReportAction PurgeAuditEntries SetWaitlist OfferSeats \
     SaveTemplate UseTemplate ResetTemplate ReportTemplate TryTemplate SetQuietHours DelayOffer SetImageStyle \
     InviteWaiting SetVenueNotes SendAnnouncement StopAnnouncement SetMessages SetVenueViews EraseBuyer \
     SetRetention ImportOrders SendImported DeleteShowtime DeletePlan MakeExample RemoveExample SetBriefing \

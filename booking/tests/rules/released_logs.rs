@@ -78,3 +78,8 @@ fn rules_11_give_the_digests_of_0_5_0() {
 fn rules_12_give_the_digests_of_0_6_0() {
     replay(include_bytes!("../../../tests/released/fe45ef17/commands.txt.gz"), 12);
 }
+
+#[test]
+fn rules_13_give_the_digests_of_0_7_0() {
+    replay(include_bytes!("../../../tests/released/9ec0d69f/commands.txt.gz"), 13);
+}

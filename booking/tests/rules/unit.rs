@@ -59,7 +59,7 @@ fn similar_records_have_different_digests() {
 }
 
 /// Stored hash chains would fail verification if the hash changed. The expected values were calculated
-/// independently, from the format described in the manual.
+/// independently, from the format that `AuditEntry::hash` describes.
 #[test]
 fn entry_hash_is_stable() {
     let first_half = |origin: Option<Origin>| {
@@ -74,6 +74,7 @@ fn entry_hash_is_stable() {
             origin: origin.map(Box::new),
             previous: std::array::from_fn(|n| 8 * n as u8),
             changes: Added(None),
+            hashes_changes: Added(None),
         };
         u128::from_be_bytes(*audit_entry.hash().first_chunk().unwrap())
     };

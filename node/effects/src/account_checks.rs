@@ -4,10 +4,10 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use booking::State;
 use booking::command::MerchantChange;
 use booking::finance::merchants::AccountId;
 use booking::ids::OrganizationId;
-use booking::{State, rules_version};
 use raft::Cluster;
 use tokio::time::Instant;
 
@@ -90,7 +90,7 @@ async fn report_refused_methods(
     let Some(methods) = provider.refused_methods() else { return };
     for &organization in sellers {
         let known = cluster.state().merchant(organization).and_then(|merchant| merchant.refused_methods.0.clone());
-        if known.unwrap_or_default() == methods || !cluster.state().follows(rules_version::REFUSED_METHODS) {
+        if known.unwrap_or_default() == methods {
             continue;
         }
         let change = MerchantChange::MethodsRefused { account: account.map(|id| id.number), methods: methods.clone() };

@@ -36,10 +36,7 @@ pub(super) async fn status(check: bool, globals: &Globals) -> anyhow::Result<()>
         let conditions = items(&status, "conditions").iter().map(describe);
         [summary.join("  "), table].into_iter().chain(conditions).collect::<Vec<_>>().join("\n")
     });
-    // During an upgrade the node may be of an older version, whose conditions are fewer and some seconds old.
-    let is_out = |node| !["up", "unknown"].contains(&node_state(node));
-    let is_short = text(&status, "leader").is_empty() || items(&status, "nodes").iter().any(is_out);
-    if check && (is_short || !problems(&status).is_empty()) {
+    if check && (text(&status, "leader").is_empty() || !problems(&status).is_empty()) {
         return Err(NegativeResult("the nodes need attention".to_owned()).into());
     }
     Ok(())
@@ -49,10 +46,8 @@ pub(super) async fn status(check: bool, globals: &Globals) -> anyhow::Result<()>
 /// from the membership even if the node is down.
 pub(crate) fn node_state(node: &Value) -> &'static str {
     match node.get("says") {
-        // Older servers do not include this field.
-        None => "unknown",
-        Some(_) if damage(node).is_some() => "damaged",
-        Some(Value::Null) => "down",
+        _ if damage(node).is_some() => "damaged",
+        None | Some(Value::Null) => "down",
         Some(says) if says.get("draining") == Some(&Value::Bool(true)) => "drained",
         Some(_) => "up",
     }
@@ -138,7 +133,6 @@ mod tests {
             (json!({"role": "follower", "says": {"role": "follower", "draining": true}}), "drained"),
             (json!({"role": "follower", "says": {"role": "damaged", "damaged": "why", "draining": false}}), "damaged"),
             (json!({"role": "follower", "says": null, "damaged": "why"}), "damaged"),
-            (json!({"role": "follower"}), "unknown"),
         ] {
             assert_eq!(node_state(&node), state, "{node}");
         }

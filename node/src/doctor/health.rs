@@ -38,8 +38,7 @@ pub(super) async fn examine(config: &Config) -> (Vec<Finding>, Option<HealthRepo
         Finding::warning(NODE, format!("it is not ready: {}", reasons.join(", ")), "see the findings `health`")
     }];
     let Some(report) = next_report(config).await else {
-        let seen =
-            "the node saves no report: its disk is full, it runs an older version, or you may not read its folder";
+        let seen = "the node saves no report: its disk is full, or you may not read its folder";
         findings.push(Finding::warning("health", seen, "`usher cluster status` shows the same conditions"));
         return (findings, None);
     };

@@ -41,7 +41,7 @@ impl Sponsor {
             Ok(response) => serde_json::from_slice(&response).context("the other node runs another version of Usher"),
             Err(JoinError::Unreachable(error)) => Err(unreachable_node(address, &error)),
             Err(JoinError::Other(error)) => {
-                bail!("{address}: {error}. Is that the address in the join line, and has its node been upgraded?")
+                bail!("{address}: {error}. Is that the address in the join line?")
             }
             Err(error @ (JoinError::Mistyped | JoinError::Expired | JoinError::Foreign)) => {
                 bail!("{error}; {NEW_LINE}")

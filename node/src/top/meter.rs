@@ -32,9 +32,9 @@ pub(super) struct Summary {
     pub(super) refusals_per_second: Option<BTreeMap<String, f64>>,
     pub(super) hold_latency: Option<Latency>,
     pub(super) order_latency: Option<Latency>,
-    /// The API's `figures` object, unchanged. Null if the node runs an older version.
+    /// The API's `figures` object, unchanged.
     pub(super) figures: Value,
-    /// The API's `time` object, unchanged. Null without a leader, or if the node runs an older version.
+    /// The API's `time` object, unchanged. Null without a leader.
     pub(super) time: Value,
     /// The API's `conditions`, unchanged.
     pub(super) conditions: Vec<Value>,
@@ -52,7 +52,7 @@ pub(super) struct Node {
     pub(super) id: String,
     pub(super) public_url: String,
     pub(super) role: String,
-    /// `up`, `drained`, `damaged`, `down` or `unknown`, as in `usher cluster status`.
+    /// `up`, `drained`, `damaged` or `down`, as in `usher cluster status`.
     pub(super) state: &'static str,
     pub(super) disk_nearly_full: bool,
     pub(super) version: String,

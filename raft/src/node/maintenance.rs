@@ -13,7 +13,7 @@ use storage::Log;
 
 use crate::encoding::codec;
 use crate::encoding::types::{Payload, Raft};
-use crate::node::{Core, Leadership, Node, increment, rules, wiping};
+use crate::node::{Core, Leadership, Node, commit_check, increment, rules, wiping};
 use crate::peers::{ControlRequest, ControlResponse as Answer, share_secret};
 use crate::time::timekeeper;
 use crate::{archive, files};
@@ -39,6 +39,7 @@ pub(crate) fn start(node: &Arc<Node>, raft: &Raft) {
     tasks.spawn(Arc::clone(&node.proposer).run());
     tasks.spawn(track_leadership(Arc::clone(node), raft.clone()));
     tasks.spawn(track_own_majority(Arc::clone(node)));
+    tasks.spawn(commit_check::run(Arc::clone(node), raft.clone()));
     tasks.spawn(tick(Arc::clone(node)));
     tasks.spawn(Arc::clone(node).update_own_addresses());
     tasks.spawn(rules::raise(Arc::clone(node)));

@@ -1,10 +1,12 @@
 //! Membership changes: adding, promoting and removing nodes, and transferring leadership. The leader makes each change;
 //! other nodes forward the request to it.
+//!
+//! A change is refused if it would stop sales, because too few of the voters that it leaves are running. Every change
+//! can be repeated without harm, so a node repeats one whose outcome it does not know.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use booking::{Command, Request};
 use openraft::async_runtime::watch::WatchReceiver as _;
 use openraft::errors::{ChangeMembershipError, ClientWriteError, RaftError};
 use openraft::{ChangeMembers, Precondition, ServerState};
@@ -20,7 +22,7 @@ use crate::status::Member;
 const CHANGE_TIMEOUT: Duration = Duration::from_secs(15);
 /// A learner that lags by more entries than this is not promoted.
 const PROMOTION_LAG_MAX: u64 = 1_000;
-/// A learner must also replicate a new entry within this time to be promoted.
+/// A member counts as running if it stores a new log entry within this time.
 const REPLICATION_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long to wait for a change to show in this node's own view of the membership.
 const VIEW_UPDATE_TIMEOUT: Duration = Duration::from_secs(1);
@@ -28,44 +30,56 @@ const TRANSFER_TIMEOUT: Duration = Duration::from_secs(2);
 const TRANSFER_ATTEMPTS: usize = 3;
 
 impl Node {
-    /// Has the leader make a change, and returns the id of the affected node.
+    /// Has the leader make a change, and returns the id of the affected node. Fails with [`Error::Unknown`] if the
+    /// change may have been made.
     pub(crate) async fn change_membership(self: &Arc<Self>, change: Change) -> Result<u64, Error> {
         let deadline = Instant::now() + CHANGE_TIMEOUT;
+        let me = self.own_ids().node_id;
         let mut leadership = self.leadership.subscribe();
+        let mut has_asked_leader = false;
         loop {
-            self.core()?;
-            self.leader_wait_remaining(Instant::now())?;
-            let seen = *leadership.borrow_and_update();
-            let attempt = async {
-                match seen.leader.filter(|_| self.leader_seems_alive()) {
-                    Some(leader) if leader == self.own_ids().node_id => self.change_as_leader(change.clone()).await,
-                    Some(leader) => {
-                        match self.control_link(leader).call(self, &ControlRequest::Change(change.clone())).await {
-                            Ok(ControlResponse::Changed(node)) => Ok(Some(node)),
-                            Ok(ControlResponse::Refused(why)) => Err(Error::Membership(why)),
-                            Ok(_) => Ok(None),
-                            Err(_) => Err(Error::Unknown),
-                        }
-                    }
-                    None => Ok(None),
+            // A node that has been removed no longer reaches the leader, so no retry would tell it of its success.
+            if change == (Change::Remove { node: me }) && self.refusals.is_disowned() {
+                return Ok(me);
+            }
+            if let Err(error) = self.core().and_then(|_| self.leader_wait_remaining(Instant::now())) {
+                return Err(if has_asked_leader { Error::Unknown } else { error });
+            }
+            let leader = leadership.borrow_and_update().leader;
+            if let Some(leader) = leader.filter(|_| self.leader_seems_alive()) {
+                has_asked_leader = true;
+                match tokio::time::timeout_at(deadline, self.ask_leader(leader, change.clone())).await {
+                    Ok(Ok(Some(node))) => return Ok(node),
+                    Ok(Err(refusal @ Error::Membership(_))) => return Err(refusal),
+                    Ok(Ok(None) | Err(_)) | Err(_) => {}
                 }
-            };
-            match tokio::time::timeout_at(deadline, attempt).await {
-                Ok(Ok(Some(node))) => return Ok(node),
-                Ok(Ok(None)) => {}
-                Ok(Err(error)) => return Err(error),
-                Err(_) => return Err(Error::Unknown),
             }
             if Instant::now() >= deadline {
-                return Err(Error::NoLeader);
+                return Err(if has_asked_leader { Error::Unknown } else { Error::NoLeader });
             }
             let retry_at = Instant::now() + Duration::from_millis(50);
             drop(tokio::time::timeout_at(retry_at, leadership.changed()).await);
         }
     }
 
-    /// Makes a change as leader. Returns `None` if this node is not the leader or another change is in progress.
+    /// As [`Self::change_as_leader`], on whichever node leads.
+    async fn ask_leader(self: &Arc<Self>, leader: u64, change: Change) -> Result<Option<u64>, Error> {
+        if leader == self.own_ids().node_id {
+            return self.change_as_leader(change).await;
+        }
+        match self.control_link(leader).call(self, &ControlRequest::Change(change)).await {
+            Ok(ControlResponse::Changed(node)) => Ok(Some(node)),
+            Ok(ControlResponse::Refused(why)) => Err(Error::Membership(why)),
+            Ok(_) => Ok(None),
+            Err(_) => Err(Error::Unknown),
+        }
+    }
+
+    /// Makes a change as leader. Returns `None` if this node is not the leader or another change is in progress. Only
+    /// [`Error::Membership`] means that the change was refused.
     pub(crate) async fn change_as_leader(self: &Arc<Self>, change: Change) -> Result<Option<u64>, Error> {
+        // Two changes that are safe one by one can be fatal together, so each is checked after the one before it.
+        let _guard = self.membership_lock.lock().await;
         if !self.is_leader() {
             return Ok(None);
         }
@@ -73,7 +87,7 @@ impl Node {
             Change::Add { address } => self.add(&address).await,
             Change::Promote { node } => self.promote(node).await,
             Change::Remove { node } => self.remove(node).await,
-            Change::Transfer { to } => self.transfer(to).await.map(Some),
+            Change::Transfer { to } => self.transfer_to_running_node(to).await,
         }
     }
 
@@ -88,7 +102,10 @@ impl Node {
             if own == known {
                 return;
             }
-            let changed = self.change_members(ChangeMembers::SetNodes(BTreeMap::from([(me, own)])), me).await;
+            let changed = {
+                let _guard = self.membership_lock.lock().await;
+                self.change_members(ChangeMembers::SetNodes(BTreeMap::from([(me, own)])), me).await
+            };
             tracing::info!(former = known.address, ?changed, "recording this node's new addresses");
             tokio::time::sleep(VIEW_UPDATE_TIMEOUT).await;
         }
@@ -109,7 +126,11 @@ impl Node {
             ControlResponse::Refused(why) => return Err(Error::Membership(why)),
             other => return Err(Error::Membership(format!("the node sent an unexpected response: {other:?}"))),
         };
-        if self.peer(id).is_some() {
+        if let Some(member) = self.members().into_iter().find(|member| member.id == id) {
+            let is_repeated = !member.voter && self.peer(id).is_some_and(|peer| peer.disk_id == disk_id);
+            if is_repeated && member.address == address {
+                return Ok(self.commit_tick().await?.map(|_| id));
+            }
             return Err(Error::Membership(format!("the node at {address} is already a member")));
         }
         let needed = self.replica.read().meta().rules_version;
@@ -131,56 +152,95 @@ impl Node {
     }
 
     async fn promote(self: &Arc<Self>, node: u64) -> Result<Option<u64>, Error> {
+        let Some(tick_index) = self.commit_tick().await? else { return Ok(None) };
         let members = self.members();
         let member = members.iter().find(|m| m.id == node).ok_or_else(|| unknown_node(node))?;
         if member.voter {
             return Ok(Some(node));
         }
-        if member.lag.is_none_or(|lag| lag > PROMOTION_LAG_MAX) || !self.is_replicating(node).await? {
-            return Err(Error::Membership("the node has not caught up yet".to_owned()));
+        // The tick has shown that a majority of the voters runs. One more voter that runs leaves it a majority.
+        let is_lagging = member.lag.is_none_or(|lag| lag > PROMOTION_LAG_MAX);
+        if is_lagging || self.missing_members(&[member], 1, tick_index).await?.is_some() {
+            let address = &member.address;
+            return Err(Error::Membership(format!("the node at {address} has not caught up yet, or is not running")));
         } else if !self.has_copied_files(node).await? {
             return Err(Error::Membership("the node has not caught up yet: it is copying files".to_owned()));
         }
         self.change_members(ChangeMembers::AddVoterIds(BTreeSet::from([node])), node).await
     }
 
-    /// Whether a learner replicates a newly logged entry. A voter that is down or has a full disk counts against the
-    /// majority, which could stop a small cluster from committing anything.
-    async fn is_replicating(self: &Arc<Self>, node: u64) -> Result<bool, Error> {
-        let request = Request::from_node(Command::Tick);
-        let index = self.propose(None, &request).await?.index;
-        let wait = self.core()?.raft.wait(Some(REPLICATION_TIMEOUT));
-        let has_entry = |m: &openraft::RaftMetrics<Types>| {
-            let matched = m.replication.as_ref().and_then(|all| all.get(&node).copied().flatten());
-            matched.is_some_and(|id| id.index >= index)
-        };
-        Ok(wait.metrics(has_entry, "the learner receives log entries").await.is_ok())
+    async fn remove(self: &Arc<Self>, node: u64) -> Result<Option<u64>, Error> {
+        let Some(tick_index) = self.commit_tick().await? else { return Ok(None) };
+        let members = self.members();
+        let Some(member) = members.iter().find(|m| m.id == node) else { return Ok(Some(node)) };
+        let ids = BTreeSet::from([node]);
+        if !member.voter {
+            return self.change_members(ChangeMembers::RemoveNodes(ids), node).await;
+        }
+        let remaining: Vec<&Member> = members.iter().filter(|m| m.voter && m.id != node).collect();
+        if remaining.is_empty() {
+            return Err(Error::Membership("the last voter cannot be removed".to_owned()));
+        }
+        if let Some(down) = self.missing_members(&remaining, remaining.len() / 2 + 1, tick_index).await? {
+            return Err(Error::Membership(format!(
+                "removing the node at {} would stop all sales, because too few of the others are running. Not \
+                 running: {down}. Start or remove a node that is not running first",
+                member.address
+            )));
+        }
+        if node == self.own_ids().node_id {
+            // A leader that removed itself would leave the others to notice its absence. The caller asks its successor.
+            drop(self.transfer(None).await);
+            return Ok(None);
+        }
+        // With `retain` off, a removed voter leaves the cluster instead of becoming a learner.
+        self.change_members(ChangeMembers::RemoveVoters(ids), node).await
     }
 
-    async fn remove(&self, node: u64) -> Result<Option<u64>, Error> {
-        let members = self.members();
-        let member = members.iter().find(|m| m.id == node).ok_or_else(|| unknown_node(node))?;
-        let ids = BTreeSet::from([node]);
-        if member.voter {
-            if members.iter().filter(|m| m.voter).count() == 1 {
-                return Err(Error::Membership("the last voter cannot be removed".to_owned()));
-            }
-            // With `retain` off, a removed voter leaves the cluster instead of becoming a learner.
-            self.change_members(ChangeMembers::RemoveVoters(ids), node).await
-        } else {
-            self.change_members(ChangeMembers::RemoveNodes(ids), node).await
+    /// A transfer to a node that is down would pause sales until the others have held an election.
+    async fn transfer_to_running_node(self: &Arc<Self>, to: Option<u64>) -> Result<Option<u64>, Error> {
+        // The tick also makes sure that the most up-to-date voter, who is the default successor, is running.
+        let Some(tick_index) = self.commit_tick().await? else { return Ok(None) };
+        if let Some(successor) = self.members().iter().find(|member| Some(member.id) == to)
+            && self.missing_members(&[successor], 1, tick_index).await?.is_some()
+        {
+            return Err(Error::Membership(format!("the node at {} is not running", successor.address)));
         }
+        self.transfer(to).await.map(Some)
+    }
+
+    /// Commits a tick and returns its log index, or `None` if this node has not been the leader throughout. Every
+    /// earlier change of the members is then committed too.
+    async fn commit_tick(self: &Arc<Self>) -> Result<Option<u64>, Error> {
+        let leadership = *self.leadership.borrow();
+        let index = self.propose_tick().await?;
+        let is_unchanged = *self.leadership.borrow() == leadership;
+        Ok((is_unchanged && self.is_leader()).then_some(index))
+    }
+
+    /// Waits until `needed` of these members have stored the entry at `index`. If too few do, returns the addresses of
+    /// the others. Unlike a ping, this also finds a node whose disk is full or whose log is far behind.
+    async fn missing_members(&self, members: &[&Member], needed: usize, index: u64) -> Result<Option<String>, Error> {
+        let addresses_without_entry = |metrics: &openraft::RaftMetrics<Types>| -> Vec<&str> {
+            let matched = |id| metrics.replication.as_ref().and_then(|all| all.get(&id).copied().flatten());
+            let has_entry = |id| id == metrics.id || matched(id).is_some_and(|log_id| log_id.index >= index);
+            members.iter().filter(|member| !has_entry(member.id)).map(|member| &*member.address).collect()
+        };
+        let raft = &self.core()?.raft;
+        let is_enough = |metrics: &_| members.len() - addresses_without_entry(metrics).len() >= needed;
+        let waited = raft.wait(Some(REPLICATION_TIMEOUT)).metrics(is_enough, "members store a new entry").await;
+        Ok(waited.is_err().then(|| addresses_without_entry(&raft.metrics().borrow_watched()).join(", ")))
     }
 
     /// Applies a change only if the membership is still the one that this node knows. Returns `None` if the caller
-    /// should retry, because the membership has changed or an earlier change had to be finished first.
+    /// should retry, because the membership has changed or an earlier change had to be finished first. The caller must
+    /// hold `membership_lock`.
     ///
     /// A leader that fails in the middle of a change leaves a joint membership behind, which may already exclude a node
     /// from its new half. That change is finished first. Otherwise openraft would drop the leaving node from the next
     /// joint membership, and if that node is this leader, openraft would panic in the second step (or, without
     /// assertions, replicate as a non-member).
     async fn change_members(&self, change: ChangeMembers<u64, Peer>, node: u64) -> Result<Option<u64>, Error> {
-        let _guard = self.membership_lock.lock().await;
         let raft = &self.core()?.raft;
         let (last_membership_log_id, is_member, is_joint) = {
             let metrics = raft.metrics();
@@ -204,7 +264,7 @@ impl Node {
     /// Has the leader hand over, and returns the new leader.
     ///
     /// openraft gives the successor one election timeout, which a single slow sync can exceed, and then holds an
-    /// ordinary election. So the transfer is repeated, but not to a node that is down: each attempt pauses sales.
+    /// ordinary election. So the transfer is repeated, unless the successor is down.
     pub(crate) async fn transfer_leader(self: &Arc<Self>, to: Option<u64>) -> Result<u64, Error> {
         for _ in 1..TRANSFER_ATTEMPTS {
             let outcome = self.change_membership(Change::Transfer { to }).await;

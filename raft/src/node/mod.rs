@@ -4,8 +4,10 @@
 //! - `wiping`: removes old data from the data folder, so that an erasure reaches the disk
 //! - `rollback`: detects a data folder that was rolled back to an earlier state
 //! - `failover`: an early election when the leader's process has ended
+//! - `commit_check`: whether the leader can commit a write, which decides whether the node is ready
 //! - `membership`, `rules`: adding, promoting and removing nodes, and raising the rules version
 
+mod commit_check;
 pub(crate) mod failover;
 pub(crate) mod maintenance;
 pub(crate) mod membership;
@@ -149,6 +151,8 @@ pub(crate) struct Node {
     pub(crate) counters: Counters,
     pub(crate) timeline: Arc<Timeline>,
     pub(crate) leadership: watched::Sender<Leadership>,
+    /// The result of the last check in `commit_check`, if it failed. It says nothing about a later leader.
+    leadership_that_cannot_commit: Mutex<Option<Leadership>>,
     /// See [`crate::Cluster::set_standby`].
     pub(crate) standby: watched::Sender<bool>,
     /// The boot-clock time at which a leader was last heard.
@@ -216,6 +220,7 @@ impl Node {
             counters: Counters::default(),
             timeline: Arc::default(),
             leadership: watched::Sender::new(Leadership::default()),
+            leadership_that_cannot_commit: Mutex::default(),
             standby: watched::Sender::new(false),
             leader_heard_ms: AtomicU64::new(0),
             leaderless_from_ms: AtomicU64::new(0),

@@ -141,9 +141,9 @@ fn hint(secret: &Secret, binding: &ChannelBinding, transcript: &[u8]) -> io::Res
     Ok(hash.first_chunk().copied().unwrap_or_default())
 }
 
-/// Selects the accepted secret that matches the client's hint. If none matches, the client may be an older binary that
-/// sends no hint, so the previous secret is assumed if there is one.
-pub fn select_secret<'a>(
+/// Selects the accepted secret that matches the client's hint. If none matches, the newest is returned, with which
+/// the client's proof then fails.
+fn select_secret<'a>(
     secrets: &'a [Secret],
     binding: &ChannelBinding,
     transcript: &[u8; HELLO_BYTES],
@@ -153,7 +153,7 @@ pub fn select_secret<'a>(
             return Ok(secret);
         }
     }
-    secrets.get(1).or(secrets.first()).ok_or_else(|| io::Error::other("this node has no secret"))
+    secrets.first().ok_or_else(|| io::Error::other("this node has no secret"))
 }
 
 pub fn encode_hello(hello: &Hello, nonce: &[u8; 32]) -> Vec<u8> {

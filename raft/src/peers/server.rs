@@ -13,6 +13,7 @@ use tokio::time::Instant;
 
 use crate::command_result::ProposalOutcome;
 use crate::encoding::codec;
+use crate::error::Error;
 use crate::network::{Listener, Stream};
 use crate::node::{Node, increment};
 use crate::peers::frame::{CONTROL_FRAME_BYTES_MAX, FrameReader, Outbox, kind, protocol_error};
@@ -360,8 +361,9 @@ async fn handle_request(node: &Arc<Node>, message: ControlRequest) -> Result<Con
         }
         ControlRequest::Change(change) => match node.change_as_leader(change).await {
             Ok(Some(id)) => Ok(ControlResponse::Changed(id)),
-            Ok(None) => Ok(ControlResponse::NotLeader),
-            Err(error) => Err(Refusal::failed(error)),
+            Err(Error::Membership(why)) => Ok(ControlResponse::Refused(why)),
+            // After any other error the change may have been made, so the caller has to ask again.
+            Ok(None) | Err(_) => Ok(ControlResponse::NotLeader),
         },
         ControlRequest::Members => Ok(ControlResponse::Members(node.members_with_committed_progress())),
         ControlRequest::LastLog => Ok(ControlResponse::LastLog(node.last_log().map(Into::into))),

@@ -66,7 +66,7 @@ impl Node {
         }
     }
 
-    async fn read_index(self: &Arc<Self>) -> Result<u64, Error> {
+    pub(crate) async fn read_index(self: &Arc<Self>) -> Result<u64, Error> {
         let deadline = Instant::now() + self.options.request_deadline;
         let mut leadership = self.leadership.subscribe();
         loop {

@@ -47,6 +47,24 @@ impl Node {
             self.check_capacity()?;
         }
         let rules_version = self.wait_until_writable(&request.command).await?;
+        self.propose_under(rules_version, tenant, request, class).await
+    }
+
+    /// Commits a tick, and returns its log index. This works under any rules, because the rules cannot be raised while
+    /// a member is down, and an operator must be able to remove that member.
+    pub(crate) async fn propose_tick(self: &Arc<Self>) -> Result<u64, Error> {
+        let rules_version = self.replica.read().meta().rules_version;
+        let request = booking::Request::from_node(Command::Tick);
+        Ok(self.propose_under(rules_version, None, &request, AdmissionClass::from_request(&request)).await?.index)
+    }
+
+    async fn propose_under(
+        self: &Arc<Self>,
+        rules_version: u32,
+        tenant: Option<OrganizationId>,
+        request: &booking::Request,
+        class: AdmissionClass,
+    ) -> Result<CommandResult, Error> {
         let bytes = codec::encode_request_under(request, rules_version).ok_or(Error::UpgradeInProgress)?;
         let encoded = EncodedRequest {
             tenant: tenant.map_or(NO_TENANT, |id| id.0),

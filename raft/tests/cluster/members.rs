@@ -30,11 +30,12 @@ async fn node_joins_as_a_learner_is_promoted_and_leaves() {
     wait_for("the vote", || (h.node(1).status().role == Role::Follower).then_some(())).await;
     // A follower forwards a membership change to the leader.
     let third = h.node(1).add_learner(&address(2).to_string()).await.unwrap();
+    assert_eq!(h.node(0).add_learner(&address(2).to_string()).await, Ok(third), "an addition can be repeated");
     let members = h.node(1).members().await;
     assert_eq!(members.len(), 3);
     assert!(members.iter().all(|m| m.matched.is_some()), "{members:?}");
     h.node(1).remove(third).await.unwrap();
-    assert!(matches!(h.node(0).remove(third).await, Err(Error::Membership(_))), "gone already");
+    assert_eq!(h.node(0).remove(third).await, Ok(()), "a removal can be repeated");
     h.node(1).transfer_leader(Some(id)).await.unwrap();
     h.leader(&[1]).await;
     h.node(1).remove(h.id(0)).await.unwrap();
@@ -46,15 +47,59 @@ async fn node_joins_as_a_learner_is_promoted_and_leaves() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn leadership_reaches_a_node_that_missed_the_first_transfer() {
-    let h = Harness::cluster(3).await;
-    let leader = h.leader(&[0, 1, 2]).await;
-    let (successor, term) = ((leader + 1) % 3, h.node(leader).status().term);
-    h.network.isolate(address(successor));
+    let h = Harness::cluster(5).await;
+    let leader = h.leader(&[0, 1, 2, 3, 4]).await;
+    let successor = (leader + 1) % 5;
+    let term = h.node(leader).status().term;
+    // The successor stores the leader's entries, but gets too few votes.
+    for other in (0..5).filter(|other| ![leader, successor].contains(other)) {
+        h.network.cut(address(successor), address(other));
+    }
     let (moved, ()) = tokio::join!(h.node(leader).transfer_leader(Some(h.id(successor))), async {
-        wait_for("an election without the successor", || (h.node(leader).status().term > term).then_some(())).await;
+        let has_other_leader = || {
+            let mut others = h.running().filter(|(i, _)| *i != successor).map(|(_, node)| node.status());
+            others.any(|status| status.role == Role::Leader && status.term > term).then_some(())
+        };
+        wait_for("an election without the successor", has_other_leader).await;
         h.network.heal();
     });
     assert_eq!(moved, Ok(h.id(successor)));
+    h.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_change_leaves_the_cluster_without_a_running_majority() {
+    let mut h = Harness::cluster(3).await;
+    let dead = h.id(2);
+    h.stop(2).await;
+    for (through, healthy) in [(0, 0), (0, 1), (1, 0), (1, 1)] {
+        let refused = h.node(through).remove(h.id(healthy)).await.unwrap_err().to_string();
+        assert!(refused.contains(&format!("Not running: {}.", address(2))), "{refused}");
+    }
+    let refused = h.node(1).transfer_leader(Some(dead)).await.unwrap_err().to_string();
+    assert!(refused.contains(&format!("{} is not running", address(2))), "{refused}");
+    h.make_organization(1, 1).await.unwrap();
+    h.node(1).remove(dead).await.unwrap();
+    // A leader that removes itself learns of its success, although it is then no longer a member.
+    let leader = h.leader(&[0, 1]).await;
+    h.node(leader).remove(h.id(leader)).await.unwrap();
+    h.make_organization(1 - leader, 2).await.unwrap();
+    assert_eq!(h.node(1 - leader).status().members.len(), 1);
+    h.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_follower_reports_no_leader_while_its_leader_has_no_majority() {
+    let h = Harness::cluster(5).await;
+    let leader = h.leader(&[0, 1, 2, 3, 4]).await;
+    let follower = h.node((leader + 1) % 5);
+    wait_for("a leader", || follower.status().leader).await;
+    for offset in 2..5 {
+        h.network.isolate(address((leader + offset) % 5));
+    }
+    wait_for("the follower to notice", || follower.status().leader.is_none().then_some(())).await;
+    h.network.heal();
+    wait_for("the follower to be ready again", || follower.status().leader).await;
     h.shutdown().await;
 }
 

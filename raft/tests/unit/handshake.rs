@@ -4,8 +4,7 @@ use std::io;
 
 use raft::Secret;
 use raft::internals::handshake::{
-    HELLO_BYTES, Hello, NodeIds, PROTOCOL, Purpose, ServerInfo, encode_hello, is_supported, run_client, run_server,
-    select_secret,
+    HELLO_BYTES, Hello, NodeIds, PROTOCOL, Purpose, ServerInfo, is_supported, run_client, run_server,
 };
 use raft::internals::tls::{ChannelBinding, UNBOUND};
 use raft::network::Stream;
@@ -86,20 +85,6 @@ async fn handshake_succeeds_during_secret_rotation() {
         let (client_result, server_result) = run_handshake_with(PROTOCOL, (client, UNBOUND), (server, UNBOUND)).await;
         assert!(client_result.unwrap_err().to_string().contains("secret") && server_result.is_err());
     }
-}
-
-/// The hint is the part of a client's nonce that identifies its secret. Nodes of the released version send no hint:
-/// their whole nonce is random.
-#[tokio::test]
-async fn client_without_a_hint_is_served_with_the_previous_secret() {
-    let secrets = [b"the secret to come", b"the secret before!"].map(|s| Secret::new(s).unwrap());
-    let encoded = encode_hello(&hello(PROTOCOL), &[7; 32]);
-    let selected = select_secret(&secrets, &UNBOUND, encoded.first_chunk().unwrap()).unwrap();
-    assert_eq!(selected.bytes(), secrets[1].bytes());
-    assert_eq!(
-        select_secret(&secrets[..1], &UNBOUND, encoded.first_chunk().unwrap()).unwrap().bytes(),
-        secrets[0].bytes()
-    );
 }
 
 #[tokio::test]

@@ -8,7 +8,7 @@ use storage::archive::{read_block, read_entries, read_segment};
 use storage::{Disk, MemDisk};
 
 /// The commits of the releases that have an archive.
-const RELEASES: [&str; 3] = ["cece8745", "1e59bf3f", "fe45ef17"];
+const RELEASES: [&str; 4] = ["cece8745", "1e59bf3f", "fe45ef17", "9ec0d69f"];
 
 /// The paths of the files with these names in every release.
 fn paths(names: &[&str]) -> Vec<String> {

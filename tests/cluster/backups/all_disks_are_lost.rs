@@ -227,7 +227,7 @@ impl Site {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_cluster_is_restored_from_its_bucket() {
-    if lacks(&[Need::Namespaces, Need::Tool("pebble")]) {
+    if lacks(&[Need::Namespaces, Need::Tool("pebble"), Need::Tool("pebble-challtestsrv")]) {
         return;
     }
     let target = BackupTarget::bucket().await;

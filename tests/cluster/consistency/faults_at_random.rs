@@ -10,7 +10,7 @@ use tests::waiting::load_duration;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn with_three_nodes() {
-    if lacks(&[Need::Namespaces, Need::Tool("faketime"), Need::Tool("strace")]) {
+    if lacks(&[Need::Namespaces, Need::TimeNamespace, Need::Tool("faketime"), Need::Tool("strace")]) {
         return;
     }
     let faults = FaultKind::ALL.into_iter().filter(|kind| !kind.needs_lazyfs()).collect();

@@ -59,18 +59,47 @@ async fn cluster_grows_to_five_nodes_and_removes_its_leader() {
         cluster.restart(number).await;
     }
 
-    // Remove the leader. It steps down by itself, and the remaining nodes continue.
+    // Remove the leader. It hands over by itself, and the remaining nodes continue.
     let leader = cluster.leader().await;
     let removed = cluster.node_id(leader, leader).await.unwrap();
     let other = leader % 5 + 1;
     cluster.cli_ok(other, &["cluster", "remove", &removed]).await;
     let next = until("another leads", WAIT_TIMEOUT, async || cluster.leader_now().await.filter(|n| *n != leader)).await;
     buyers.wait_for_holds(20, WAIT_TIMEOUT).await;
+    until("the removed node says so, and reports no outage", WAIT_TIMEOUT, async || {
+        let status = cluster.status(leader).await?;
+        matches!(status["conditions"].as_array()?.as_slice(), [only] if only["kind"] == "node_removed").then_some(())
+    })
+    .await;
     cluster.node(leader).kill();
     buyers.wait_for_holds(50, WAIT_TIMEOUT).await;
     let status = cluster.status(next).await.unwrap();
     assert_eq!(status["nodes"].as_array().unwrap().len(), 4, "{status}");
     buyers.stop().await.check(&mut cluster).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn with_a_node_down_no_healthy_one_is_removed_or_drained() {
+    let mut cluster = Cluster::start(Setup::nodes(3).slow_elections()).await;
+    let leader = cluster.leader().await;
+    let follower = leader % 3 + 1;
+    let dead = follower % 3 + 1;
+    let dead_id = cluster.node_id(leader, dead).await.unwrap();
+    cluster.node(dead).kill();
+    let dead_addresses = [cluster.nodes[dead - 1].peer.to_string(), cluster.nodes[dead - 1].http.to_string()];
+    for (command, healthy) in [("remove", leader), ("remove", follower), ("drain", follower)] {
+        let output = cluster.cli(follower, &["cluster", command, &cluster.nodes[healthy - 1].peer.to_string()]).await;
+        let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        let names_dead_node = dead_addresses.iter().any(|address| said.contains(address));
+        assert!(!output.status.success() && names_dead_node, "{command}: {said}");
+    }
+    SalesFixture::create(&mut cluster, FixtureSpec::default()).await;
+
+    let remove = Call::delete(&format!("/api/v1/cluster/nodes/{dead_id}")).bearer(&cluster.key);
+    let repeated = remove.clone().idempotency_key("the-answer-was-lost");
+    for (call, status) in [(&repeated, 204), (&repeated, 204), (&remove, 404)] {
+        assert_eq!(cluster.call(follower, call).await.unwrap().status, status);
+    }
 }
 
 /// The role of node `id`, as seen by node `at`.

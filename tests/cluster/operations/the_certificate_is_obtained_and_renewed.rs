@@ -130,7 +130,7 @@ async fn a_drained_node_leaves_its_visitors_to_the_others(site: &Site, cluster: 
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn once_for_the_cluster_and_again_by_the_next_leader() {
-    if lacks(&[Need::Tool("pebble")]) {
+    if lacks(&[Need::Tool("pebble"), Need::Tool("pebble-challtestsrv")]) {
         return;
     }
     let site = Site::start().await;
@@ -170,7 +170,7 @@ async fn restart_with(cluster: &mut Cluster, edit: impl FnOnce(&mut toml::Table)
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn it_outlasts_the_cluster_secret_and_another_authority_orders_anew() {
-    if lacks(&[Need::Tool("pebble")]) {
+    if lacks(&[Need::Tool("pebble"), Need::Tool("pebble-challtestsrv")]) {
         return;
     }
     let (https_port, redirect_port) = (free_port(), free_port());

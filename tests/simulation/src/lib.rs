@@ -9,6 +9,7 @@
 //! - `scenarios`: scripted sequences of faults.
 //! - `cold_start`: scripted runs in which all machines start with wrong clocks.
 //! - `wipes`: runs in which days pass in seconds, so that files are stored and deleted at once.
+//! - `operator`: runs in which an operator picks the wrong node while others are down.
 //! - `crash_points`: power cuts between two steps of a node.
 //! - `members`: leader transfers and membership changes.
 //! - `buyers`, `fixture`: the main workload, and the catalogue that it buys from.
@@ -48,6 +49,7 @@ mod friends;
 mod machines;
 mod members;
 mod network;
+mod operator;
 mod oracle;
 mod process;
 mod provider;
@@ -64,6 +66,7 @@ mod wipes;
 mod work;
 
 pub use cold_start::{ClockFault, run_cold_start};
+pub use operator::run_operator;
 pub use run::{RunOptions, run, run_extended};
 pub use trace::{SIMULATED_MS_COUNTER, TraceReport};
 pub use wipes::run_wipes;

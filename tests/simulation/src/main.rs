@@ -1,7 +1,7 @@
 //! `simulation [key=value …]` runs seeds, each on one thread, and prints the violations found and counts of what
 //! happened.
 //!
-//! - `run`: `sales`, which is the default, or `wipes`.
+//! - `run`: `sales`, which is the default, `wipes` or `operator`.
 //! - `seed`: the first seed.
 //! - `seeds`: the number of seeds.
 //! - `seconds`: the simulated time with faults, per seed.
@@ -15,11 +15,12 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use simulation::{RunOptions, SIMULATED_MS_COUNTER, TraceReport, run, run_wipes};
+use simulation::{RunOptions, SIMULATED_MS_COUNTER, TraceReport, run, run_operator, run_wipes};
 use tokio::time::Instant;
 
 struct Arguments {
-    is_wipes: bool,
+    run_name: String,
+    run: fn(RunOptions) -> TraceReport,
     seed: u64,
     seeds: u64,
     seconds: u64,
@@ -29,12 +30,29 @@ struct Arguments {
 }
 
 fn parse_arguments() -> Result<Arguments, String> {
-    let mut parsed = Arguments { is_wipes: false, seed: 1, seeds: 1, seconds: 60, threads: 1, trace: None, log: None };
+    let mut parsed = Arguments {
+        run_name: "sales".to_owned(),
+        run,
+        seed: 1,
+        seeds: 1,
+        seconds: 60,
+        threads: 1,
+        trace: None,
+        log: None,
+    };
     for argument in std::env::args().skip(1) {
         let (key, value) = argument.split_once('=').ok_or_else(|| format!("{argument}: expected key=value"))?;
         let number = || value.parse::<u64>().map_err(|error| format!("{argument}: {error}"));
         match key {
-            "run" if ["sales", "wipes"].contains(&value) => parsed.is_wipes = value == "wipes",
+            "run" => {
+                value.clone_into(&mut parsed.run_name);
+                parsed.run = match value {
+                    "sales" => run,
+                    "wipes" => run_wipes,
+                    "operator" => run_operator,
+                    _ => return Err(format!("{argument}: there are sales, wipes and operator")),
+                };
+            }
             "seed" => parsed.seed = number()?,
             "seeds" => parsed.seeds = number()?,
             "seconds" => parsed.seconds = number()?,
@@ -74,7 +92,7 @@ fn main() -> ExitCode {
                     }
                     let options =
                         RunOptions { seed, faults_s: arguments.seconds, keep_text: arguments.trace.is_some() };
-                    let run = if arguments.is_wipes { run_wipes } else { run };
+                    let run = arguments.run;
                     let report = std::panic::catch_unwind(|| run(options));
                     let mut totals = totals.lock().unwrap_or_else(PoisonError::into_inner);
                     if let Ok(report) = report {
@@ -120,10 +138,11 @@ impl Totals {
         }
     }
 
-    fn add_failure(&mut self, seed: u64, Arguments { is_wipes, seconds, .. }: &Arguments) {
+    fn add_failure(&mut self, seed: u64, Arguments { run_name, seconds, .. }: &Arguments) {
         self.failed += 1;
-        let run = if *is_wipes { " --run wipes" } else { "" };
-        println!("  replay: cargo xtask simulate{run} --first {seed} --seeds 1 --seconds {seconds} --trace trace.txt");
+        println!(
+            "  replay: cargo xtask simulate --run {run_name} --first {seed} --seeds 1 --seconds {seconds} --trace trace.txt"
+        );
     }
 
     fn print(&self, took: Duration) {

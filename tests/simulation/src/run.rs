@@ -33,7 +33,7 @@ pub(crate) const MACHINES: usize = 5;
 pub(crate) const INITIAL_VOTERS: usize = 3;
 const CLIENTS: u64 = 6;
 /// After the faults end, the cluster must accept a write within this time.
-const SELLS_WITHIN: Duration = Duration::from_secs(20);
+pub(crate) const SELLS_WITHIN: Duration = Duration::from_secs(20);
 /// All orders and tasks must be finished within this time. It covers the payment time and retries.
 const SETTLED_WITHIN: Duration = Duration::from_mins(2);
 /// All members must reach the same state within this time.
@@ -67,14 +67,23 @@ pub fn run_extended(options: RunOptions) -> TraceReport {
 }
 
 fn run_with(options: RunOptions, is_extended: bool) -> TraceReport {
+    let build = |trace: &Trace| Machines::new(MACHINES, options.seed, trace);
+    simulate(options, build, async |machines| run_phases(options, machines, is_extended).await)
+}
+
+/// Runs `phases` on this thread in simulated time, with the machines that `build` returns.
+pub(crate) fn simulate(
+    options: RunOptions,
+    build: impl FnOnce(&Trace) -> Arc<Machines>,
+    phases: impl AsyncFnOnce(&Arc<Machines>),
+) -> TraceReport {
     raft::seed_thread(options.seed);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build().unwrap();
     runtime.block_on(async move {
         let trace = Trace::new(options.keep_text);
-        let machines = Machines::new(MACHINES, options.seed, &trace);
-        run_phases(options, &machines, is_extended).await;
-        let simulated_ms = trace.now_ms();
-        trace.add(SIMULATED_MS_COUNTER, simulated_ms);
+        let machines = build(&trace);
+        phases(&machines).await;
+        trace.add(SIMULATED_MS_COUNTER, trace.now_ms());
         machines.tasks.abort_all();
         trace.finish()
     })
@@ -323,7 +332,7 @@ fn have_converged(machines: &Machines) -> bool {
 }
 
 /// Describes each node's status, for a violation message.
-fn describe_nodes(machines: &Machines) -> String {
+pub(crate) fn describe_nodes(machines: &Machines) -> String {
     let nodes = (0..machines.len()).map(|i| match machines.running(i) {
         Some(running) => {
             let s = running.node.status();

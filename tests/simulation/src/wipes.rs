@@ -21,7 +21,7 @@ use crate::buyers::Workload;
 use crate::fixture::{SHOP, keyed_request};
 use crate::machines::Machines;
 use crate::run::{self, INITIAL_VOTERS, RunOptions, member_machines, until};
-use crate::trace::{SIMULATED_MS_COUNTER, Trace, TraceReport};
+use crate::trace::{Trace, TraceReport};
 use crate::{archive, scenarios};
 
 const FILE_SYNC_MS: u64 = 1_200;
@@ -39,16 +39,8 @@ const SETTLED_WITHIN: Duration = Duration::from_mins(1);
 
 /// Runs one seed on this thread: an even one with a single node, and an odd one with three.
 pub fn run_wipes(options: RunOptions) -> TraceReport {
-    raft::seed_thread(options.seed);
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build().unwrap();
-    runtime.block_on(async move {
-        let trace = Trace::new(options.keep_text);
-        let machines = Machines::with_good_clocks(run::MACHINES, options.seed, &trace);
-        run_phases(options, &machines).await;
-        trace.add(SIMULATED_MS_COUNTER, trace.now_ms());
-        machines.tasks.abort_all();
-        trace.finish()
-    })
+    let build = |trace: &Trace| Machines::with_good_clocks(run::MACHINES, options.seed, trace);
+    run::simulate(options, build, async |machines| run_phases(options, machines).await)
 }
 
 fn configure(options: &mut Options) {

@@ -1,7 +1,7 @@
 //! A few fixed seeds that run for every change. `cargo xtask nightly` tries new seeds, and `cargo xtask simulate` runs
 //! many.
 
-use simulation::{ClockFault, RunOptions, run, run_cold_start, run_extended, run_wipes};
+use simulation::{ClockFault, RunOptions, run, run_cold_start, run_extended, run_operator, run_wipes};
 
 /// The simulated seconds with faults, per seed.
 const FAULTS_S: u64 = 20;
@@ -109,6 +109,19 @@ fn every_named_file_stays_on_a_majority_while_the_nodes_wipe() {
             assert!(report.counts.get(name).is_some_and(|count| *count > 0), "seed {seed}: no {name}");
         }
     }
+}
+
+#[test]
+fn no_command_of_an_operator_stops_sales() {
+    let mut missing =
+        vec!["commands carried out", "fatal removals refused", "followers of a leader without a majority"];
+    for seed in 1..=12 {
+        let report = run_operator(run_options(seed, 0));
+        let replay = format!("cargo xtask simulate --run operator --first {seed} --seeds 1");
+        assert!(report.violations.is_empty(), "{:#?}\n{replay}", report.violations);
+        missing.retain(|name| report.counts.get(*name).is_none_or(|count| *count == 0));
+    }
+    assert!(missing.is_empty(), "never happened: {missing:?}");
 }
 
 #[test]

@@ -1,9 +1,9 @@
-//! Settings, orders, holds, customers, exchanges, subscriptions and memberships. Versions may store them differently,
-//! so they are written through old and new nodes, and all nodes must return the same responses.
+//! Settings, orders, holds, customers, exchanges, guests, subscriptions and memberships. Versions may store them
+//! differently, so they are written through old and new nodes, and all nodes must return the same responses.
 
 mod customers;
+mod guests;
 mod memberships;
-mod reports;
 mod subscriptions;
 
 use std::collections::BTreeMap;
@@ -95,6 +95,7 @@ impl Records {
         self.add_orders(cluster, through).await;
         self.add_holds(cluster, through).await;
         self.add_customer(cluster, through).await;
+        self.add_guest(cluster, through).await;
         self.add_member(cluster, through).await;
         self.add_subscriber(cluster, through).await;
         self.expected = self.read_all(cluster, oldest_node(cluster)).await;
@@ -234,7 +235,7 @@ impl Records {
         paths.push(format!("/api/v1/venues/{}", self.venue));
         paths.push(format!("/api/v1/organizations/{}/imports", self.organization));
         paths.extend(self.paths.iter().cloned());
-        paths.extend(["/api/v1/reservations", "/api/v1/gift-vouchers"].map(str::to_owned));
+        paths.extend(["/api/v1/reservations", "/api/v1/gift-vouchers", "/api/v1/reports"].map(str::to_owned));
         let read = async |path: &str| {
             let call = Call::get(path).bearer(&self.key).header("x-min-log-index", self.index);
             send_with_retries(vec![cluster.nodes[number - 1].http], 0, call).await.expect(200)
@@ -244,10 +245,6 @@ impl Records {
             let response = read(&path).await;
             responses.insert(path, response);
         }
-        let report_path = "/api/v1/reports?time_zone=UTC";
-        let mut report = read(report_path).await;
-        reports::make_comparable(&mut report);
-        responses.insert(report_path.to_owned(), report);
         // Compare only this field, since the queue's other figures change over time.
         let queue = format!("/api/v1/showtimes/{}/queue/settings", self.stage.showtimes[1]);
         let partners_places = read(&queue).await["partners_places"].take();

@@ -138,6 +138,7 @@ pub(super) fn content(
         content.invoice = credit_note.filter(|one| one.corrects.is_some()).cloned();
         order.money_back(message, refund)
     });
+    let effect = Effect { stays_member: effect.stays_member && holding.is_some(), ..effect };
     content.before.extend(outcome(state, (notice, effect), repayment, (texts, formatter)));
     Some(content)
 }

@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::catalogue::booked::{Booked, BookingHeader};
 use crate::catalogue::events::questions::QuestionJson;
 use crate::catalogue::images::{self, EventImageBody};
 use crate::catalogue::programme::address::event_path;
@@ -308,7 +309,8 @@ struct EventQuery {
 }
 
 #[utoipa::path(get, path = "/api/v1/events/{event}", tag = "Catalogue", summary = "Get an event",
-    params(("html" = Option<bool>, Query, description = "Also return the descriptions as the event's page shows them")),
+    params(("html" = Option<bool>, Query, description = "Also return the descriptions as the event's page shows them"),
+        BookingHeader),
     responses((status = 200, description = "The event", body = EventJson)))]
 pub(crate) async fn read(
     AxumState(app): AxumState<App>,
@@ -317,7 +319,9 @@ pub(crate) async fn read(
 ) -> Result<ApiResponse, Problem> {
     let query: EventQuery = request.query()?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
-    let event = visibility::event(&state, &request.caller, id).ok_or_else(|| Kind::NotFound.problem())?;
+    let booked = || state.event(id).filter(|_| Booked::new(&app, &state, &request).has_event(id));
+    let event = visibility::event(&state, &request.caller, id).or_else(booked);
+    let event = event.ok_or_else(|| Kind::NotFound.problem())?;
     let mut json = event_json(event, *event.intervals, &state);
     if query.html {
         let EventBody { description: main, descriptions: translations, .. } = &json.body;

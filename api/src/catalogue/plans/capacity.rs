@@ -3,7 +3,7 @@
 
 use axum::extract::State as AxumState;
 use booking::ids::PlanId;
-use booking::{limits, rules_version};
+use booking::limits;
 use plan_import::ParsedPlan;
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -44,7 +44,7 @@ pub(crate) async fn change(
         let detail = format!("expected 1 to {max} places, in an area that already has some");
         return Err(Kind::RuleViolated.detail(detail).with("pointer", format!("/areas/{nth}")));
     }
-    let original = app.cluster.state().follows(rules_version::OWN_CAPACITIES).then(|| plan.capacity_of.unwrap_or(id));
+    let original = plan.capacity_of.unwrap_or(id);
     let changed = app.catalogue.plan_pool.run(move || ParsedPlan::with_capacities(&plan, &areas, original)).await??;
     let same = app.cluster.state().plans().find(|plan| plan.venue == venue && plan.hash == changed.hash()).cloned();
     match same {

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::catalogue::booked::{Booked, BookingHeader};
 use crate::catalogue::programme::sale::Sale;
 use crate::catalogue::programme::tickets::TicketsLeft;
 use crate::catalogue::venues::check_zone;
@@ -464,14 +465,16 @@ pub(crate) async fn list(
 }
 
 #[utoipa::path(get, path = "/api/v1/showtimes/{showtime}", tag = "Catalogue", summary = "Get a showtime",
-    responses((status = 200, description = "The showtime", body = ShowtimeJson)))]
+    params(BookingHeader), responses((status = 200, description = "The showtime", body = ShowtimeJson)))]
 pub(crate) async fn read(
     AxumState(app): AxumState<App>,
     Id(id): Id<ShowtimeId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let state = app.read(request.consistency(Consistency::Local)?).await?;
-    let showtime = visibility::showtime(&state, &request.caller, id).ok_or_else(|| Kind::NotFound.problem())?;
+    let booked = || state.showtime(id).filter(|_| Booked::new(&app, &state, &request).has_showtime(id));
+    let showtime = visibility::showtime(&state, &request.caller, id).or_else(booked);
+    let showtime = showtime.ok_or_else(|| Kind::NotFound.problem())?;
     let (is_staff, now_ms) = (request.caller.can_see_unpublished(showtime.organization), app.now_ms());
     let body = view(&app, &state, showtime, is_staff, now_ms);
     let response = state.ok(&body)?;

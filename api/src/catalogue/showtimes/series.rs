@@ -327,7 +327,7 @@ pub(crate) async fn create(
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
     let query: SeriesQuery = request.query()?;
-    let body: SeriesBody = request.json()?;
+    let body: SeriesBody = request.untyped_json()?;
     let shared = parse_common_fields(&body.showtime)?;
     let resolved = shared.resolve_plan(&app, organization).await.map_err(|problem| match problem.field("pointer") {
         Some(Value::String(pointer)) => {

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::catalogue::booked::{Booked, BookingHeader};
 use crate::catalogue::visibility;
 use crate::http::pagination::{Page, Sort, SortParam, page};
 use crate::http::problem::{Kind, Problem};
@@ -161,14 +162,16 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
 }
 
 #[utoipa::path(get, path = "/api/v1/venues/{venue}", tag = "Catalogue", summary = "Get a venue",
-    responses((status = 200, description = "The venue", body = VenueJson)))]
+    params(BookingHeader), responses((status = 200, description = "The venue", body = VenueJson)))]
 pub(crate) async fn read(
     AxumState(app): AxumState<App>,
     Id(id): Id<VenueId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let state = app.read(request.consistency(Consistency::Local)?).await?;
-    let venue = visibility::venue(&state, &request.caller, id).ok_or_else(|| Kind::NotFound.problem())?;
+    let booked = || state.venue(id).filter(|_| Booked::new(&app, &state, &request).has_venue(&state, id));
+    let venue = visibility::venue(&state, &request.caller, id).or_else(booked);
+    let venue = venue.ok_or_else(|| Kind::NotFound.problem())?;
     Ok(state.ok(&view(&state, venue))?.version(venue.version))
 }
 

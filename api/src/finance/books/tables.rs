@@ -101,7 +101,6 @@ impl Line<'_> {
             (month.from, true, from),
             (month.until, true, until),
             (month.time_zone, true, Cell::Text(report.time_zone.clone())),
-            (month.taxed_gifts, taxed_gift_vouchers != 0 && by == GroupBy::Tax, money(taxed_gift_vouchers)),
             (texts.amount, payment.is_some(), payment.map_or(Cell::Empty, cash)),
             (texts.exchanged_in, has_exchanges, count(exchanged_in)),
             (texts.exchanged_out, has_exchanges, count(exchanged_out)),
@@ -109,8 +108,7 @@ impl Line<'_> {
             (texts.extras, has_lines, money(extras.unwrap_or(0))),
             (texts.donations, has_lines, money(donations.unwrap_or(0))),
             (texts.memberships, memberships.is_some(), money(memberships.unwrap_or(0))),
-            // Scripts rely on the columns before it, so only a report by tax rate has it earlier.
-            (month.taxed_gifts, taxed_gift_vouchers != 0 && by != GroupBy::Tax, money(taxed_gift_vouchers)),
+            (month.taxed_gifts, taxed_gift_vouchers != 0, money(taxed_gift_vouchers)),
             (texts.written_off, written_off != 0, money(written_off)),
             (month.levies, levies != 0, money(levies)),
             (month.imported, imported != 0, money(imported)),

@@ -316,9 +316,7 @@ pub(crate) async fn close(
         counted.into_iter().map(|CountedJson { value, count }| DenominationCount { value, count }).collect();
     let float = app.find(|state| Some(state.till(till)?.float)).await?.unwrap_or(0);
     let next_float = stays.unwrap_or_else(|| float.min(DenominationCount::total(&counted)));
-    // Tills must close during an upgrade too.
-    let expected_cards =
-        Added(expected_cards.filter(|_| app.cluster.state().follows(booking::rules_version::CARD_REASONS)));
+    let expected_cards = Added(expected_cards);
     let close =
         CloseTill { organization, till, counted, expected, expected_cards, terminal, reason, card_reason, next_float };
     let written = app.write(&request, organization, close).await?;

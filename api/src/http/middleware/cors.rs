@@ -98,7 +98,7 @@ impl CorsOrigin {
             Self::Trusted => (
                 "GET, POST, PATCH, PUT, DELETE",
                 "authorization, content-type, idempotency-key, if-match, if-none-match, x-altcha, x-hold-token, \
-                 x-confirmation, x-member-token, x-min-log-index, x-organization, x-queue-ticket, traceparent, \
+                 x-booking, x-confirmation, x-member-token, x-min-log-index, x-organization, x-queue-ticket, traceparent, \
                  tracestate",
             ),
             Self::WidgetSite => {

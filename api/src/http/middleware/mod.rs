@@ -22,10 +22,10 @@ use crate::http::client_address::ClientAddress;
 use crate::http::headers::{LOG_INDEX, REQUEST_ID, log_index, min_index};
 use crate::http::metrics::Class;
 use crate::http::problem::{Kind, Problem};
+use crate::http::request_body::upload_time;
 use crate::http::request_context::RequestContext;
 use crate::http::router::{Flag, RouteMatch};
 use crate::http::unread_body::{self, UnreadBody};
-use crate::http::write_request::upload_time;
 use crate::http::{compression, conditional, dispatch};
 use cors::Cors;
 

@@ -106,7 +106,9 @@ pub(crate) struct MemberPatch {
 }
 
 #[utoipa::path(patch, path = "/api/v1/organizations/{organization}/members/{user}", tag = "Organization",
-    summary = "Change a member's role", description = "Takes effect at once. The last owner cannot get another role.",
+    summary = "Change a member's role", 
+    description = "Takes effect at once. The last owner cannot get another role. The member's API keys and other \
+        `given-access` end if the new role could not have made them.",
     request_body = MemberPatch, responses((status = 200, description = "The member", body = StaffMemberJson)))]
 pub(crate) async fn update(
     AxumState(app): AxumState<App>,
@@ -132,7 +134,8 @@ fn member_response(
 
 #[utoipa::path(post, path = "/api/v1/organizations/{organization}/members/{user}/ownership", tag = "Organization",
     summary = "Transfer your ownership to another member",
-    description = "The member becomes an owner, and you become staff.",
+    description = "The member becomes an owner, and you become staff. Your API keys, webhooks, apps and invitations \
+        end.",
     responses((status = 200, description = "The new owner", body = StaffMemberJson)))]
 pub(crate) async fn transfer(
     AxumState(app): AxumState<App>,
@@ -150,7 +153,8 @@ pub(crate) async fn transfer(
 
 #[utoipa::path(delete, path = "/api/v1/organizations/{organization}/members/{user}", tag = "Organization",
     summary = "Remove a member",
-    description = "Takes effect at once. The last owner cannot be removed. Members can remove themselves.",
+    description = "Takes effect at once. The last owner cannot be removed. Members can remove themselves. The \
+        member's API keys and other `given-access` end, unless another owner has taken them over.",
     responses((status = 204, description = "Removed")))]
 pub(crate) async fn delete(
     AxumState(app): AxumState<App>,

@@ -57,6 +57,10 @@ macro_rules! conditions {
 }
 
 conditions! {
+    NodeRemoved "node_removed" URGENT Nodes UsherNodeNotReady
+        "This node has been removed from the cluster"
+        "It no longer sells, and knows nothing about the other nodes."
+        "Continue on another node. Stop this one and empty its data folder."
     NoMajority "no_majority" URGENT Nodes UsherNoLeader
         "Too few nodes are responding"
         "Sales have stopped, unless the other nodes are running and only this one is cut off. No confirmed order is \

@@ -26,12 +26,12 @@ pub(super) fn certificate_notice_ms(lifetime_s: Option<u64>) -> u64 {
     share_ms.unwrap_or(u64::MAX).min(CERTIFICATE_LEFT_MS_MIN)
 }
 
-/// What a node says about itself. Fields may be added, since nodes of different versions exchange this as JSON.
+/// What a node says about itself. Nodes of two versions exchange this as JSON during an upgrade, so a field that is
+/// added needs a default until the next release.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub struct NodeFacts {
     pub version: String,
-    /// The leader that the node knows.
+    /// The leader that the node knows, if that leader can commit a write.
     pub leader: Option<u64>,
     /// The reasons that its `/readyz` gives.
     pub not_ready: Vec<String>,
@@ -61,7 +61,7 @@ pub struct ObservedNode {
     pub responds: bool,
     /// Why its data folder is unusable, as it reports itself or tells the nodes whose connections it refuses.
     pub damage: Option<String>,
-    /// `None` if it does not respond, or runs an older version.
+    /// `None` if it does not respond.
     pub facts: Option<NodeFacts>,
     /// How far its clock is ahead of cluster time.
     pub clock_offset_ms: Option<i64>,
@@ -73,7 +73,10 @@ pub struct Observation {
     /// The id of the node that observes.
     pub observer: u64,
     pub wall_ms: u64,
+    /// Empty if the observer has been removed from the cluster, because the others then no longer answer it.
     pub nodes: Vec<ObservedNode>,
+    /// If the observer has been removed from the cluster, the URLs of the other nodes.
+    pub removed_from: Option<Vec<String>>,
     pub pauses: Vec<(Channel, PauseReason)>,
     /// Organizations whose payments the provider refuses, or whose account cannot charge.
     pub refused_organizations: usize,
@@ -151,7 +154,7 @@ impl Observation {
         TimeCondition::of(self.voters().filter_map(|node| node.clock_offset_ms), self.voters().count())
     }
 
-    fn voters(&self) -> impl Iterator<Item = &ObservedNode> {
+    pub(crate) fn voters(&self) -> impl Iterator<Item = &ObservedNode> {
         self.nodes.iter().filter(|node| node.is_voter)
     }
 
@@ -174,6 +177,7 @@ impl Observation {
         let is_well_or =
             |state| member.is_none_or(|node| [NodeState::Up, NodeState::Drained, state].contains(&node.state()));
         match kind {
+            Kind::NodeRemoved => true,
             Kind::NoMajority => !self.is_observer_damaged(),
             Kind::NodeDamaged => is_well_or(NodeState::Damaged),
             Kind::NodeDrained => is_well_or(NodeState::Drained),
@@ -238,6 +242,9 @@ impl Observation {
 
     /// Everything that is wrong now, the most urgent first.
     pub fn conditions(&self) -> Vec<Condition> {
+        if let Some(urls) = &self.removed_from {
+            return vec![self.condition(Kind::NodeRemoved, None, urls.join(", "))];
+        }
         let mut all: Vec<Condition> = self.nodes.iter().flat_map(|node| self.conditions_of(node)).collect();
         let mut add =
             |kind, detail: Option<String>| all.extend(detail.map(|detail| self.condition(kind, None, detail)));
@@ -247,7 +254,7 @@ impl Observation {
                 nodes.map(|node| &*node.url).collect::<Vec<_>>().join(", ")
             };
             let (present, missing) = (urls(true), urls(false));
-            let elect = || "all nodes respond, but none leads".to_owned();
+            let elect = || "all nodes respond, but they cannot store anything together".to_owned();
             add(
                 Kind::NoMajority,
                 Some(if missing.is_empty() { elect() } else { format!("{present} cannot reach {missing}") }),

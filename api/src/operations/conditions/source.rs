@@ -32,8 +32,9 @@ pub struct HealthSource(pub(crate) App);
 impl HealthSource {
     /// Has no nodes, and so no conditions, if this node is not a member of a cluster.
     pub async fn observe(&self) -> Observation {
-        let mut observation = observe(&self.0).await;
-        if self.0.cluster.is_removed() || observation.nodes.iter().all(|node| node.id != observation.observer) {
+        // Removing a node is no reason for an alert.
+        let mut observation = Observation { removed_from: None, ..observe(&self.0).await };
+        if observation.nodes.iter().all(|node| node.id != observation.observer) {
             observation.nodes.clear();
         }
         observation
@@ -97,6 +98,10 @@ pub(crate) async fn observe(app: &App) -> Observation {
     if members.is_empty() && status.damaged.is_some() {
         members.push((status.id, "this one".to_owned(), true));
     }
+    let removed_from = app.cluster.is_removed().then(|| {
+        let others = members.drain(..).filter(|(id, ..)| *id != status.id);
+        others.map(|(_, url, _)| url).collect()
+    });
     let nodes = join_all(members.into_iter().map(|(id, url, is_voter)| async move {
         let response = app.cluster.query_app(id, query.clone()).await;
         let facts: Option<NodeFacts> = response.as_ref().and_then(|response| serde_json::from_slice(response).ok());
@@ -123,6 +128,7 @@ pub(crate) async fn observe(app: &App) -> Observation {
         observer: status.id,
         wall_ms: app.wall_ms(),
         nodes,
+        removed_from,
         pauses: Channel::ALL.into_iter().filter_map(pause).collect(),
         refused_organizations: state.merchants_with_alerts().count(),
         failing_payment_tasks,

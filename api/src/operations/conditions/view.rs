@@ -42,7 +42,7 @@ pub(crate) fn conditions_json(app: &App, observation: &Observation) -> Vec<Condi
     observation.conditions().into_iter().map(json).collect()
 }
 
-/// A node's figures are null if it does not respond, or runs an older version.
+/// A node's figures are null if it does not respond.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = NodeHealth)]
 struct NodeHealthJson {

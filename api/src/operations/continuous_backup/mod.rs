@@ -25,7 +25,6 @@ pub struct BackupKeys {
 
 /// How the leader's shipping is doing. Nodes send it to each other as JSON.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
 pub struct BackupProgress {
     pub has_snapshot: bool,
     /// Everything that is older can be restored.

@@ -57,7 +57,7 @@ pub(crate) async fn request(AxumState(app): AxumState<App>, request: WriteReques
     // Every node is asked, so that the request outlasts a change of leader.
     let responses = join_all(status.members.iter().map(|m| query_node(&app, m.id, NodeQuery::Snapshot(at_ms)))).await;
     if !status.members.iter().zip(responses).any(|(m, response)| Some(m.id) == status.leader && response.is_some()) {
-        return Err(Kind::Conflict.detail("the leader does not answer, or has not been upgraded yet"));
+        return Err(Kind::Conflict.detail("the leader does not answer"));
     }
     ApiResponse::json(axum::http::StatusCode::ACCEPTED, &RequestedJson { requested_at: Time(at_ms) })
 }

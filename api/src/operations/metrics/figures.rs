@@ -76,8 +76,7 @@ pub(super) struct MessageFigures {
     /// The longest wait among urgent messages, such as tickets. Messages for a channel that is not configured do not
     /// count.
     pub(super) delay_seconds: u64,
-    /// The channels on which no messages go out for now. Missing if the node runs an older version.
-    #[schema(required = false)]
+    /// The channels on which no messages go out for now.
     pub(super) pauses: Vec<PauseJson>,
 }
 

@@ -205,7 +205,11 @@ fn write_state(page: &mut Scrape, app: &App) {
     let status = app.cluster.status();
     page.gauge("usher_raft_term", "Raft term.", status.term);
     page.gauge("usher_raft_leads", "1 on the leader.", u64::from(app.cluster.is_leader()));
-    page.gauge("usher_raft_has_leader", "1 if this node knows a leader.", u64::from(status.leader.is_some()));
+    page.gauge(
+        "usher_raft_has_leader",
+        "1 if this node knows a leader that can commit a write.",
+        u64::from(status.leader.is_some()),
+    );
     page.gauge("usher_log_applied_index", "Index that the state reflects.", status.applied);
     page.gauge("usher_log_committed_index", "Last index known to be committed.", status.committed);
     page.gauge("usher_log_last_index", "Last index of the log.", status.last_log);

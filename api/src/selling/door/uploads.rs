@@ -109,7 +109,7 @@ pub(crate) async fn upload(
     LargeWriteRequest(request): LargeWriteRequest<UPLOAD_BYTES_MAX>,
 ) -> Result<ApiResponse, Problem> {
     let organization = authorize_door(&app, &request.caller, id).await?;
-    let body: UploadBody = request.json()?;
+    let body: UploadBody = request.untyped_json()?;
     if body.scans.len() > SCANS_MAX {
         return Err(Problem::malformed("body", "/scans", "at most 500 scans"));
     }

@@ -17,7 +17,7 @@ use booking::selling::holds::{Hold, HoldState};
 use booking::selling::inventory::Inventory;
 use booking::selling::memberships::benefits::Beneficiary;
 use booking::selling::presales::Presale;
-use booking::{Added, Rejection, Resource, limits, rules_version};
+use booking::{Added, Rejection, Resource, limits};
 use documents::showtime_view::ShowtimeView;
 use raft::CommandResult;
 use serde::de::value::MapAccessDeserializer;
@@ -321,7 +321,7 @@ pub(crate) fn voucher_code(code: Option<Box<str>>) -> Result<Option<Box<str>>, P
 /// The network of a visitor from the internet. A private address is the house's own, or a proxy for everybody.
 fn network(app: &App, request: &WriteRequest, seller: OrganizationId) -> Option<Network> {
     let is_visitor = request.client_ip().is_some_and(is_public) && request.caller.organization() != Some(seller);
-    let site = request.site().filter(|_| is_visitor && app.cluster.state().follows(rules_version::NETWORK_LIMITS))?;
+    let site = request.site().filter(|_| is_visitor)?;
     Some(Network(u32::from_le_bytes(*app.tokens.hash_request(&site.to_le_bytes()).first_chunk()?)))
 }
 

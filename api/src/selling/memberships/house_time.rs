@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
+use booking::State;
 use booking::command::{Payload as _, SetUtcOffset};
 use booking::identity::organizations::Organization;
-use booking::{State, rules_version};
 use documents::time;
 
 use crate::app::{App, idempotent_node_request};
@@ -13,7 +13,7 @@ use crate::finance::books::accounting::zone_of;
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 fn outdated(state: &State, organization: &Organization, now_ms: u64) -> Option<SetUtcOffset> {
-    state.schemes_of(organization.id).next().filter(|_| state.follows(rules_version::PERIODS))?;
+    state.schemes_of(organization.id).next()?;
     let offset_s = zone_of(state, organization.id).to_offset(time::timestamp(now_ms)).seconds();
     let command = SetUtcOffset { organization: organization.id, offset_s };
     (offset_s != organization.utc_offset_s.unwrap_or(0)).then_some(command)

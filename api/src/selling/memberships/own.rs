@@ -254,9 +254,9 @@ pub(crate) async fn activate(AxumState(app): AxumState<App>, request: WriteReque
     let Some(member) = member else { return ApiResponse::ok(&json()?) };
     request.limit_message_rate(&app)?;
     let answer = member.if_name_differs;
-    let member = people::parse_buyer(&member)?;
+    let mut member = people::parse_buyer(&member)?;
     if json()?.open {
-        household::ask_who(&app.cluster.state(), &request.caller, organization, (&member, answer))?;
+        household::settle_who_is_meant(&app.cluster.state(), &request.caller, organization, &mut member, answer)?;
     }
     let written = app.write(&request, organization, ActivateMembership { id, member }).await?;
     written.ok(&json()?)

@@ -117,7 +117,7 @@ impl Named<'_> {
             let favoured = || own.as_ref()?.favoured(&state, presales, app.now_ms());
             before.customer.filter(is_own).or_else(favoured).or(before.customer)
         };
-        // A house without members goes on selling during an upgrade, and its holds stay small.
+        // The holds of a house without members stay small.
         let can_matter = !presales.is_empty() || state.schemes_of(organization).next().is_some();
         Ok(Beneficiary { customer: customer.filter(|_| can_matter), joining })
     }

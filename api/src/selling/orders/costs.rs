@@ -20,8 +20,13 @@ fn format_money(money: Money) -> String {
 }
 
 /// Rejects an order that cannot be paid by the chosen method, and says what to do instead. `is_free` means that the
-/// buyer chose the method `free`.
-pub(super) async fn check(app: &App, request: &WriteRequest, order: &PlaceOrder, is_free: bool) -> Result<(), Problem> {
+/// buyer chose the method `free`. An order that costs nothing adds no stranger to a household.
+pub(super) async fn check(
+    app: &App,
+    request: &WriteRequest,
+    order: &mut PlaceOrder,
+    is_free: bool,
+) -> Result<(), Problem> {
     if order.pay.is_at_desk() {
         return Ok(());
     }
@@ -32,7 +37,7 @@ pub(super) async fn check(app: &App, request: &WriteRequest, order: &PlaceOrder,
     // to an order, return the recorded reply.
     let Some(Cost { organization, total, due: cost }) = cost_of(&app.cluster.state(), order) else { return Ok(()) };
     if total.amount == 0 {
-        household::check_free_joining(&app.cluster.state(), &request.caller, organization, &order.buyer)?;
+        household::prevent_free_joining(&request.caller, organization, &mut order.buyer);
     }
     if cost.amount == 0 || matches!(order.pay, Pay::Remote { rest: PayRest::Transfer, .. }) {
         // A buyer who pays nothing now could enter anybody's address, so the e-mail rate limit applies.

@@ -93,8 +93,7 @@ pub(crate) struct OrderBody {
     /// Holds for one or more showtimes of an organization. Empty for a donation or a membership alone, or with
     /// `adds_to`.
     #[serde(default)]
-    // Generated clients take the required fields by position, so programs rely on this one being among them.
-    #[schema(value_type = Vec<String>, max_items = 20, required = true)]
+    #[schema(value_type = Vec<String>, max_items = 20)]
     holds: Vec<HoldId>,
     /// Beside those of the holds. They are sold with the places, or the order is refused. Each needs a valid ticket for
     /// its showtime, and can be listed once for each variant.
@@ -199,7 +198,7 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
     }
     let tenant = organization.or(tenant).unwrap_or_default();
     let phone = contacts::requested_phone(&app, body.text_messages, body.buyer.phone.as_deref(), first).await?;
-    let order = PlaceOrder {
+    let mut order = PlaceOrder {
         id,
         organization,
         holds: body.holds,
@@ -219,8 +218,8 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
     if let Pay::Remote { gifts, .. } = &order.pay {
         shop::limit_code_attempts(&app, &request, tenant, gifts).await?;
     }
-    ask_who(&app, &request.caller, &order, body.buyer.if_name_differs).await?;
-    costs::check(&app, &request, &order, is_free).await?;
+    settle_who_is_meant(&app, &request.caller, &mut order, body.buyer.if_name_differs).await?;
+    costs::check(&app, &request, &mut order, is_free).await?;
     let result = app.propose(&request, tenant, order).await?;
     result.accepted_or(|rejection| answers::rejection_problem(&request, rejection))?;
     let order = result.reply()?;
@@ -233,9 +232,14 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
     Ok(ApiResponse::created(&json)?.with_result(&result))
 }
 
-/// Asks who is meant, if the order does not name the customer and has something that belongs to a person, or the box
+/// Settles who is meant, if the order does not name the customer and has something that belongs to a person, or the box
 /// office wants to be asked.
-async fn ask_who(app: &App, caller: &Caller, order: &PlaceOrder, answer: Option<IfNameDiffers>) -> Result<(), Problem> {
+async fn settle_who_is_meant(
+    app: &App,
+    caller: &Caller,
+    order: &mut PlaceOrder,
+    answer: Option<IfNameDiffers>,
+) -> Result<(), Problem> {
     let mut own = order.lines.iter().flat_map(|lines| &lines.memberships).filter(|one| !one.is_gift);
     let scheme = own.next().map(|one| one.scheme);
     let desk = order.organization.filter(|_| order.pay.is_at_desk() && answer == Some(IfNameDiffers::Ask));
@@ -252,7 +256,7 @@ async fn ask_who(app: &App, caller: &Caller, order: &PlaceOrder, answer: Option<
         return Ok(());
     };
     app.cluster.linearizable().await?;
-    household::ask_who(&app.cluster.state(), caller, organization, (&order.buyer, answer))
+    household::settle_who_is_meant(&app.cluster.state(), caller, organization, &mut order.buyer, answer)
 }
 
 /// Waits until the provider has created the payment page, or for [`PAYMENT_PAGE_TIMEOUT`], and returns the order as it

@@ -156,8 +156,6 @@ impl LinesBody {
             let staff = request.caller.staff(Scope::Sell)?;
             organization.map_or(Ok(()), |organization| staff.must_work_for(organization))?;
         }
-        // Joining must go on during an upgrade.
-        let has_terminations = state.follows(booking::rules_version::TERMINATIONS);
         drop(state);
         let purchase = |body: &GiftBody| GiftPurchase {
             gift: gift_vouchers::new_gift(app, body.code.as_deref()),
@@ -170,7 +168,7 @@ impl LinesBody {
             scheme: one.scheme,
             is_gift: one.gift,
             message: booking::Added(Some(one.message.trim()).filter(|text| !text.is_empty()).map(Box::from)),
-            starts_on_request: booking::Added((one.start_requested && has_terminations).then_some(())),
+            starts_on_request: booking::Added(one.start_requested.then_some(())),
         };
         if let Some(nth) = memberships.iter().position(|one| !one.gift && !one.message.trim().is_empty()) {
             return Err(Problem::malformed(

@@ -16,14 +16,15 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::extract::State as AxumState;
+use booking::State;
 use booking::command::{CreatePackage, DeletePackage, UpdatePackage};
 use booking::ids::{EventId, OrganizationId, PackageId, ShowtimeId};
 use booking::selling::packages::{Package, PackageDetails, PackagePrice, PackageState};
-use booking::{State, rules_version};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::catalogue::booked::{Booked, BookingHeader};
 use crate::http::caller::Caller;
 use crate::http::pagination::Page;
 use crate::http::problem::{Kind, Problem};
@@ -172,8 +173,7 @@ impl PackageBody {
             is_continuing: self.continuing,
             presales: PresaleJson::parse(&self.presales)?,
         };
-        // During an upgrade, a package that was not asked to be a pass must still be made.
-        let is_pass = self.pass.unwrap_or_else(|| state.follows(rules_version::PASSES) && details.can_be_pass(state));
+        let is_pass = self.pass.unwrap_or_else(|| details.can_be_pass(state));
         *details.is_pass = is_pass.then_some(());
         details.allows_resale = self.resale.unwrap_or(!is_pass);
         Ok(details)
@@ -247,14 +247,15 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
 }
 
 #[utoipa::path(get, path = "/api/v1/packages/{package}", tag = "Packages", summary = "Get a package",
-    responses((status = 200, description = "The package", body = PackageJson)))]
+    params(BookingHeader), responses((status = 200, description = "The package", body = PackageJson)))]
 pub(crate) async fn read(
     AxumState(app): AxumState<App>,
     Id(id): Id<PackageId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let state = app.read(request.consistency(Consistency::Local)?).await?;
-    let package = visible(&state, &request.caller, id).ok_or_else(|| Kind::NotFound.problem())?;
+    let booked = || state.package(id).filter(|_| Booked::new(&app, &state, &request).has_package(id));
+    let package = visible(&state, &request.caller, id).or_else(booked).ok_or_else(|| Kind::NotFound.problem())?;
     let is_staff = request.caller.can_see_unpublished(package.organization);
     Ok(state.ok(&view(&state, package, is_staff, app.now_ms()))?.version_and_body(package.version))
 }

@@ -10,7 +10,7 @@ use booking::finance::tasks::Operation;
 use booking::ids::{OrganizationId, ShowtimeId, TaskId};
 use booking::limits::ADMISSION_RATE_MAX;
 use booking::selling::queues::Settings;
-use booking::{Added, State, rules_version};
+use booking::{Added, State};
 use futures_util::future::join_all;
 use tokio::time::{Instant, sleep_until};
 
@@ -99,11 +99,10 @@ fn loads(app: &App, state: &State, now_ms: u64, nodes: Service) -> Vec<QueueLoad
 
 /// A command for each queue that is due or has a new rate.
 fn commands(state: &State, now_ms: u64, rates: &BTreeMap<ShowtimeId, u32>) -> Vec<MoveQueue> {
-    let is_exact = state.meta().rules_version >= rules_version::PACED_QUEUES;
     let commands = state.queues().filter_map(|(showtime, queue)| {
         let rate = rates.get(&showtime).copied().unwrap_or_else(|| queue.admission_rate());
         let health = (100 * rate).div_ceil(queue.settings.rate_per_minute.max(1)).min(100) as u8;
-        let rate_max = Added(is_exact.then_some(rate));
+        let rate_max = Added(Some(rate));
         let is_new = rate != queue.admission_rate() && (health, rate_max) != (queue.health, queue.rate_max);
         let is_due = is_new || state.queue_is_due(showtime, now_ms);
         is_due.then(|| MoveQueue { showtime, health, rate_max, seed: rand::random() })

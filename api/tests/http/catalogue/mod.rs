@@ -1,5 +1,6 @@
 //! Tests of `api/src/catalogue`, through the router.
 
+mod booked;
 pub(crate) mod brand;
 mod defaults;
 pub(crate) mod descriptions;

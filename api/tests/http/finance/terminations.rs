@@ -91,6 +91,26 @@ async fn the_link_in_the_receipt_carries_a_notice_out_at_once() {
 }
 
 #[tokio::test]
+async fn an_orders_token_does_not_reveal_that_its_address_has_another_membership() {
+    let (shop, mut notice) = with_member().await;
+    let (node, (link, token)) = (&shop.node, mailed_link(&shop, "Your order").await);
+    let scheme = get(node, "memberships").await["items"][0]["scheme"].take();
+    let body = json!({"memberships": [{"scheme": scheme}], "buyer": {"name": "Ada", "email": "ada@example.com"},
+        "payment": {"method": "mock"}});
+    let second = node.buyer("POST", "/api/v1/membership-orders", &body).await.expect(201);
+    shop.send_webhook(&second, "captured").await.expect(200);
+
+    notice["order"] = json!(link.split_once("order=").unwrap().1);
+    notice["email"] = json!("stranger@example.org");
+    let done = node.with_token(&token, "POST", PATH, &notice).await.expect(201);
+    assert_eq!(json!([done["state"], done["effect"]["stays_member"]]), json!(["carried_out", false]));
+    let mails = notices(node, "received your withdrawal").await;
+    let (_, to_stranger) = mails.iter().find(|(to, _)| to.contains("stranger@")).unwrap();
+    assert!(to_stranger.contains("The contract has ended"), "{to_stranger}");
+    assert_eq!(get(node, &format!("terminations/{}", id(&done))).await["effect"]["stays_member"], true);
+}
+
+#[tokio::test]
 async fn a_subscription_that_ends_by_itself_can_be_cancelled_after_its_sale() {
     let shop = Shop::start(Arc::new(SystemClock)).await;
     let (node, season) = (&shop.node, Season::create(&shop.node, &shop.fixture).await);

@@ -2,6 +2,7 @@
 
 pub(crate) mod accounts;
 pub(crate) mod audit;
+mod given_access;
 pub(crate) mod isolation;
 pub(crate) mod issuer;
 pub(crate) mod limited_roles;

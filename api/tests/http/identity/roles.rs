@@ -12,7 +12,8 @@ use crate::support::{Fixture, Node, TestResponse, id};
 /// The scopes of each role, parsed from the table in the manual.
 fn scopes_by_role() -> BTreeMap<String, BTreeSet<String>> {
     let manual = include_str!("../../../../docs/api/authentication.md");
-    let mut rows = manual.lines().filter(|line| line.starts_with('|'));
+    let (_, section) = manual.split_once("## Roles and scopes").unwrap();
+    let mut rows = section.lines().filter(|line| line.starts_with('|'));
     let cells = |row: &str| row.trim_matches('|').split('|').map(|cell| cell.trim().to_owned()).collect::<Vec<_>>();
     let roles = cells(rows.next().unwrap());
     let mut role_scopes: BTreeMap<String, BTreeSet<String>> =

@@ -7,16 +7,22 @@ use raft::SystemClock;
 use serde_json::json;
 use storage::MemDisk;
 
+use crate::identity::issuer::add_member;
 use crate::support::{Node, cluster_at};
 
 /// The status must not be 503, which would make a proxy try every other node and mark each one as unhealthy.
 #[tokio::test]
 async fn requests_that_need_newer_rules_get_a_conflict() {
     let node = Node::start_with_rules(OLDEST_WRITABLE_RULES, Arc::new(SystemClock), |_| {}).await;
-    let numbered = json!({"name": "Ada", "number": "17"});
-    let problem = node.staff("POST", "/api/v1/customers", &numbered).await.problem(409, "conflict");
+    let owner = add_member(&node, "ada@example.org", "owner").await;
+    let confirmation = owner.confirm(&node).await;
+    let headers = [("cookie", owner.cookie()), ("sec-fetch-site", "same-origin"), ("x-confirmation", &confirmation)];
+    let key = json!({"name": "Website", "scopes": ["read"]});
+    let key = node.request("POST", "/api/v1/keys", &headers, &key).await.expect(201);
+    assert_eq!(key.get("made_by"), None);
+    let path = format!("/api/v1/organizations/{}/access-takeovers", key["organization"].as_str().unwrap());
+    let problem = node.request("POST", &path, &headers, &json!({"ids": [key["id"]]})).await.problem(409, "conflict");
     assert_eq!(problem["reason"], "upgrade-in-progress");
-    node.staff("POST", "/api/v1/customers", &json!({"name": "Ada"})).await.expect(201);
 }
 
 #[tokio::test]

@@ -30,6 +30,16 @@ async fn sell(node: &Node, mut body: Value, buyer: Value) -> TestResponse {
     call(node, "POST", "orders", &body).await
 }
 
+/// The JSON without its strings and numbers, which differ between any two orders.
+fn shape(value: &Value) -> Value {
+    match value {
+        Value::Object(fields) => fields.iter().map(|(name, field)| (name.clone(), shape(field))).collect(),
+        Value::Array(items) => items.iter().map(shape).collect(),
+        Value::String(_) | Value::Number(_) => json!("some"),
+        Value::Null | Value::Bool(_) => value.clone(),
+    }
+}
+
 async fn periods(node: &Node, customer: &str) -> usize {
     get(node, &format!("memberships?customer={customer}")).await["items"].as_array().unwrap().len()
 }
@@ -84,17 +94,24 @@ async fn a_subscription_is_asked_about_and_tickets_are_not_by_default_but_share_
 }
 
 #[tokio::test]
-async fn the_shop_reveals_a_name_only_to_who_has_proved_the_address() {
+async fn the_shop_reveals_a_customer_only_to_who_has_proved_the_address() {
     let shop = crate::finance::payments::Shop::start(std::sync::Arc::new(raft::SystemClock)).await;
     let (node, (friends, her)) = (&shop.node, with_member(&shop.node).await);
     let body = json!({"memberships": [{"scheme": friends}], "buyer": buyer("Hans Schäfer", "ask"), "payment": {"method": "mock"}});
     let other = sign_in_by_link(node, "stranger@example.org").await;
-    for response in [
-        node.buyer("POST", "/api/v1/membership-orders", &body).await,
-        other.request(node, "POST", "/api/v1/membership-orders", &body).await,
-    ] {
-        let problem = response.expect(409);
-        assert!(problem["reason"] == "name-differs" && !problem.to_string().contains("Käthe"), "{problem}");
+    let housemate = json!({"name": "Otto", "emails": [HOME], "household": her});
+    call(node, "POST", "customers", &housemate).await.expect(201);
+    for answer in ["ask", "same_person", "other_person"] {
+        let mut known = body.clone();
+        known["buyer"]["if_name_differs"] = json!(answer);
+        let mut unknown = known.clone();
+        unknown["buyer"]["email"] = json!(format!("{answer}@example.org"));
+        let expected = shape(&node.buyer("POST", "/api/v1/membership-orders", &unknown).await.expect(201));
+        assert_eq!(shape(&node.buyer("POST", "/api/v1/membership-orders", &known).await.expect(201)), expected);
+        assert_eq!(
+            shape(&other.request(node, "POST", "/api/v1/membership-orders", &known).await.expect(201)),
+            expected
+        );
     }
     let home = sign_in_by_link(node, HOME).await;
     assert_eq!(
@@ -231,8 +248,8 @@ async fn somebody_joins_a_household_in_the_shop_only_by_paying_and_the_address_i
     let shop = crate::finance::payments::Shop::start(std::sync::Arc::new(raft::SystemClock)).await;
     let (node, (friends, her)) = (&shop.node, with_member(&shop.node).await);
     let mut orders = Vec::new();
-    for name in ["Mallory", "Hans Schäfer"] {
-        let body = json!({"memberships": [{"scheme": friends}], "buyer": buyer(name, "other_person"),
+    for (name, answer) in [("Mallory", "other_person"), ("Hans Schäfer", "ask")] {
+        let body = json!({"memberships": [{"scheme": friends}], "buyer": buyer(name, answer),
             "payment": {"method": "mock"}});
         orders.push(node.buyer("POST", "/api/v1/membership-orders", &body).await.expect(201));
     }
@@ -253,8 +270,9 @@ async fn somebody_joins_a_household_in_the_shop_only_by_paying_and_the_address_i
         .expect(200);
     let hold = node.buyer("POST", &shop.fixture.holds_path(), &json!({"places": ["1-1"]})).await.expect(201);
     let free = json!({"holds": [id(&hold)], "buyer": buyer("Mallory", "other_person"), "payment": {"method": "free"}});
-    let refused = node.with_token(hold["token"].as_str().unwrap(), "POST", "/api/v1/orders", &free).await;
-    assert_eq!(refused.expect(409)["reason"], "address-unproved");
+    let order = node.with_token(hold["token"].as_str().unwrap(), "POST", "/api/v1/orders", &free).await.expect(201);
+    assert_eq!(get(node, &format!("orders/{}", id(&order))).await["customer"], her);
+    assert_eq!(get(node, "customers").await["items"].as_array().unwrap().len(), 2);
 }
 
 #[tokio::test]

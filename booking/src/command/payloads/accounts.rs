@@ -6,6 +6,7 @@ use crate::Added;
 use crate::identity::accounts::known_devices::SignInMessage;
 use crate::identity::accounts::{Proof, Role};
 use crate::identity::audit::Action;
+use crate::identity::given_access::AccessId;
 use crate::ids::{LinkId, OrganizationId, PasskeyId, SessionId, UserId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -188,4 +189,13 @@ pub struct FollowSignInLink {
     pub session: SessionId,
     /// A description of the device, supplied by the client.
     pub device: Box<str>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TakeOverAccess {
+    /// The caller's organization.
+    pub organization: OrganizationId,
+    /// The new maker.
+    pub owner: UserId,
+    pub ids: Vec<AccessId>,
 }

@@ -336,4 +336,5 @@ reasons! {
         and record the cash in your till",
     GiftMaybeImported => "this balance was imported before, for somebody of this name or somebody who has been erased",
     SubscriberErased => "the subscriber's data has been erased, so the season ticket cannot be brought back",
+    AccessEnded => "your role, key or app no longer allows this",
 }

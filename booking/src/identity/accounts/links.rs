@@ -7,7 +7,8 @@ use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::reply::LinkOutcome;
 use crate::command::{AskLink, FollowLink, Invite, RevokeInvitation, text};
 use crate::identity::accounts::{Link, LinkPurpose, Role, User, check_email, sessions, staff, users};
-use crate::ids::{LinkId, OrganizationId};
+use crate::identity::given_access::AccessId;
+use crate::ids::{LinkId, OrganizationId, UserId};
 use crate::messages::{self, MessageKind};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
@@ -46,12 +47,18 @@ pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &Invite) -> Result<
     if staff::count(state, c.organization) + state.invitations_of(c.organization).count() >= limits::STAFF_MAX {
         return Err(text::too_many("members and invitations", limits::STAFF_MAX));
     }
+    let maker = state.maker_of_new(AccessId::Invitation(c.id), c.organization, cx.actor)?;
     let purpose = LinkPurpose::Invitation(c.organization, c.role);
     send(state, cx, (c.id, purpose), &c.email, limits::INVITATION_MS, MessageKind::Link(c.id, purpose))?;
-    if c.as_operator.is_some() {
-        state.accounts.links.update(&mut cx.journal, c.id, |link| *link.as_operator = Some(()));
-    }
+    state.accounts.links.update(&mut cx.journal, c.id, |link| {
+        link.as_operator = c.as_operator;
+        link.maker = maker;
+    });
     Ok(c.id)
+}
+
+pub(crate) fn set_maker(state: &mut State, cx: &mut Context, id: LinkId, maker: UserId) {
+    state.accounts.links.update(&mut cx.journal, id, |link| *link.maker = Some(maker));
 }
 
 pub(super) fn send(
@@ -72,7 +79,7 @@ pub(super) fn send(
 
 fn insert(state: &mut State, cx: &mut Context, (id, purpose): (LinkId, LinkPurpose), email: &str, ttl_ms: u64) {
     let (email, sent_at_ms, ends_at_ms) = (email.trim_ascii().into(), cx.now_ms, cx.now_ms + ttl_ms);
-    let link = Link { id, email, purpose, sent_at_ms, ends_at_ms, as_operator: Added(None) };
+    let link = Link { id, email, purpose, sent_at_ms, ends_at_ms, as_operator: Added(None), maker: Added(None) };
     state.accounts.links.insert(&mut cx.journal, id, Arc::new(link));
 }
 

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::command::rejection::{Rejection, Violation};
 use crate::command::text;
+use crate::identity::given_access::Maker;
 use crate::ids::{LinkId, OrganizationId, SessionId, UserId};
 use crate::store::table::owner;
 use crate::{Added, limits};
@@ -99,6 +100,8 @@ pub struct Link {
     pub ends_at_ms: u64,
     /// Present if the link is an invitation that also makes its recipient an operator.
     pub as_operator: Added<(), 9>,
+    /// Only an invitation has a maker.
+    pub maker: Maker,
 }
 
 #[derive(Debug, Clone, Default)]

@@ -6,6 +6,7 @@ use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Actor, SetOperator, SetRole, TransferOwnership};
 use crate::identity::accounts::{OPERATOR_SCOPES, Role, User, users};
 use crate::identity::api_keys::Scope;
+use crate::identity::given_access;
 use crate::ids::{OrganizationId, UserId};
 use crate::limits;
 use crate::state::{Context, State};
@@ -16,11 +17,8 @@ pub(crate) fn set_role(state: &mut State, cx: &mut Context, c: &SetRole) -> Resu
     if c.role != Some(Role::Owner) && user.is_last_owner(state, c.organization) {
         return Err(Conflict::LastOwner.into());
     }
-    users::change(state, cx, c.user, |user| {
-        user.roles.retain(|(organization, _)| *organization != c.organization);
-        user.roles.extend(c.role.map(|role| (c.organization, role)));
-        user.roles.sort_unstable();
-    });
+    users::change(state, cx, c.user, |user| user.set_role(c.organization, c.role));
+    given_access::end_lapsed(state, cx, c.user);
     Ok(c.user)
 }
 
@@ -44,6 +42,7 @@ pub(crate) fn transfer(state: &mut State, cx: &mut Context, c: &TransferOwnershi
 pub(crate) fn set_operator(state: &mut State, cx: &mut Context, c: &SetOperator) -> Result<UserId, Rejection> {
     state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Resource::User))?;
     users::change(state, cx, c.user, |user| user.is_operator = c.is_operator);
+    given_access::end_lapsed(state, cx, c.user);
     Ok(c.user)
 }
 
@@ -63,11 +62,7 @@ pub(crate) fn join(
         let max = limits::ROLES_PER_USER_MAX;
         return Err(Violation::TooManyMemberships { max }.into());
     }
-    users::change(state, cx, id, |user| {
-        user.roles.retain(|(employer, _)| *employer != organization);
-        user.roles.push((organization, role));
-        user.roles.sort_unstable();
-    });
+    users::change(state, cx, id, |user| user.set_role(organization, Some(role)));
     Ok(())
 }
 
@@ -126,6 +121,13 @@ impl State {
 }
 
 impl User {
+    /// `None` removes the user from the organization.
+    pub fn set_role(&mut self, organization: OrganizationId, role: Option<Role>) {
+        self.roles.retain(|(employer, _)| *employer != organization);
+        self.roles.extend(role.map(|role| (organization, role)));
+        self.roles.sort_unstable();
+    }
+
     /// Whether the user's role in the organization, or being an operator, grants this scope.
     pub fn may(&self, organization: OrganizationId, scope: Scope) -> bool {
         self.role(organization).is_some_and(|role| role.scopes().contains(&scope))

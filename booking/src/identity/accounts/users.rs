@@ -8,6 +8,7 @@ use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Actor, DeleteUser, FollowLink, SetPassword, UpdateUser, text};
 use crate::customers::{bookings, erasure};
 use crate::identity::accounts::{LinkPurpose, User, known_devices, links, sessions};
+use crate::identity::given_access;
 use crate::ids::{LinkId, MessageId, OrganizationId, UserId};
 use crate::limits;
 use crate::messages::{self, MessageKind, sale_alerts};
@@ -178,6 +179,7 @@ pub(crate) fn delete(
     lost_changes::erase(state, cx, |_, person| person.contact.as_ref().is_some_and(|one| user.has_email(&one.email)));
     state.accounts.users.remove(&mut cx.journal, c.user);
     cx.changes.push(Change::UserChanged(c.user));
+    given_access::end_lapsed(state, cx, c.user);
     Ok(None)
 }
 

@@ -297,4 +297,5 @@ actions! {
     AdmissionUndone = "admission_undone",
     GuestsAdded = "guests_added",
     GiftsImported = "gifts_imported",
+    AccessTakenOver = "access_taken_over",
 }

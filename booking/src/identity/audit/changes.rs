@@ -1,6 +1,7 @@
 //! What an audit entry says about the fields that a command has changed.
 
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 
 use crate::finance::money::Money;
 use crate::limits::AUDIT_CHANGES_MAX;
@@ -26,6 +27,34 @@ pub enum FieldValue {
     DurationMs(u64),
     TimeMs(u64),
     Money(Money),
+}
+
+impl FieldValue {
+    /// Part of stored hashes, so these texts must never change.
+    fn hashed_text(&self) -> String {
+        match self {
+            Self::Text(text) => format!("text {text}"),
+            Self::Keyword(word) => format!("keyword {word}"),
+            Self::Number(number) => format!("number {number}"),
+            Self::DurationMs(duration_ms) => format!("duration {duration_ms}"),
+            Self::TimeMs(at_ms) => format!("time {at_ms}"),
+            Self::Money(money) => format!("money {} {}", money.amount, money.currency),
+        }
+    }
+}
+
+/// The SHA-256 of the four parts of each change. A part is written as its length in bytes, a colon and its text, and an
+/// absent part is empty.
+pub(super) fn hash(changes: &[FieldChange]) -> [u8; 32] {
+    let mut hasher = Sha256::new();
+    for change in changes {
+        let before = change.before.as_ref().map_or_default(FieldValue::hashed_text);
+        let after = change.after.as_ref().map_or_default(FieldValue::hashed_text);
+        for part in [&*change.field, change.of.as_deref().unwrap_or_default(), &before, &after] {
+            hasher.update(format!("{}:{part}", part.len()));
+        }
+    }
+    hasher.finalize().into()
 }
 
 pub(crate) fn text(text: &str) -> Option<FieldValue> {

@@ -99,8 +99,9 @@ pub struct AuditEntry {
     pub origin: Option<Box<Origin>>,
     /// The hash of the previous entry; all zeros for the first.
     pub previous: [u8; 32],
-    /// Not part of the hash, whose format programs rely on to verify exported logs.
     pub changes: Added<Box<[FieldChange]>, 10>,
+    /// Present if the hash covers `changes`. Entries from older rules keep the hash that their successor has stored.
+    pub hashes_changes: Added<(), 14>,
 }
 
 impl AuditEntry {
@@ -110,13 +111,17 @@ impl AuditEntry {
 
     /// The SHA-256 that the next entry stores as `previous`. The hashed text has one line each for: previous hash,
     /// organization, number, time in ms, actor, action, object, count, address, request id and name. Only the name can
-    /// contain a line break, and it comes last, so the text is unambiguous.
+    /// contain a line break, and it comes last, so the text is unambiguous. With `hashes_changes`, the text is preceded
+    /// by the 32 bytes of [`changes::hash`].
     pub fn hash(&self) -> [u8; 32] {
         let Self {
             id: AuditEntryId { log, number }, at_ms, actor, action, object, name, count, origin, previous, ..
         } = self;
         let organization = OrganizationId::from(*log);
         let mut lines = Lines::default();
+        if self.hashes_changes.is_some() {
+            lines.0.extend(changes::hash(self.changes.as_deref().unwrap_or_default()));
+        }
         let digits = previous.iter().flat_map(|byte| [byte >> 4, byte & 15]);
         lines.0.extend(digits.map(|digit| if digit < 10 { b'0' + digit } else { b'a' + digit - 10 }));
         // Writing to memory cannot fail.
@@ -156,6 +161,17 @@ pub(crate) fn drafts(state: &State, command: &Command) -> SmallVec<Draft, 1> {
     [draft].into()
 }
 
+/// Runs a command on behalf of the current one, and writes the audit entries that it would have had on its own.
+pub(crate) fn run_audited(state: &mut State, cx: &mut Context, command: Command) -> Result<(), Rejection> {
+    let request = Request { actor: cx.actor, ..Request::from_node(command) };
+    let drafts = drafts(state, &request.command);
+    let reply = request.command.run(state, cx, request.actor);
+    for draft in drafts {
+        write(state, cx, &request, draft, &reply);
+    }
+    reply.map(drop)
+}
+
 /// Appends the draft to its logs if the command succeeded.
 pub(crate) fn write(
     state: &mut State,
@@ -188,6 +204,7 @@ pub(crate) fn write(
             origin: request.origin.clone(),
             previous,
             changes: Added((!changes.is_empty()).then(|| changes.clone().into())),
+            hashes_changes: Added(state.follows(rules_version::HASHED_AUDIT_CHANGES).then_some(())),
         };
         state.audit.entries.insert(&mut cx.journal, id, Arc::new(audit_entry));
         if state.oldest_of(log).is_some_and(|(oldest, _)| number - oldest >= limits::AUDIT_ENTRIES_MAX) {

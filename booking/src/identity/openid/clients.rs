@@ -5,8 +5,9 @@ use std::sync::Arc;
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{CreateClient, DeleteClient, UpdateClient, text};
+use crate::identity::given_access::AccessId;
 use crate::identity::openid::{Client, ClientDetails, grants};
-use crate::ids::{ClientId, GrantId, OrganizationId};
+use crate::ids::{ClientId, GrantId, OrganizationId, UserId};
 use crate::limits;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
@@ -29,6 +30,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateClient) -> R
         details: validate(&c.details)?,
         created_at_ms: cx.now_ms,
         version: cx.at.index,
+        maker: state.maker_of_new(AccessId::App(c.id), c.organization, cx.actor)?,
     };
     Ok(store(state, cx, client))
 }
@@ -39,7 +41,12 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateClient) -> R
     if before.version != c.expected {
         return Err(Rejection::VersionConflict { version: before.version });
     }
-    let after = Client { details: validate(&c.details)?, version: cx.at.index, ..(**before).clone() };
+    let details = validate(&c.details)?;
+    // Whoever gives the client a further scope answers for the client from then on.
+    let gains_scope = details.scopes.iter().any(|scope| !before.details.scopes.contains(scope));
+    let maker =
+        if gains_scope { state.maker_of_new(AccessId::App(c.id), c.organization, cx.actor)? } else { before.maker };
+    let after = Client { details, maker, version: cx.at.index, ..(**before).clone() };
     Ok(store(state, cx, after))
 }
 
@@ -48,6 +55,10 @@ fn store(state: &mut State, cx: &mut Context, client: Client) -> Arc<Client> {
     state.issuer.clients.insert(&mut cx.journal, client.id, Arc::clone(&client));
     cx.changes.push(Change::ClientChanged(client.id));
     client
+}
+
+pub(crate) fn set_maker(state: &mut State, cx: &mut Context, id: ClientId, maker: UserId) {
+    state.issuer.clients.update(&mut cx.journal, id, |client| *client.maker = Some(maker));
 }
 
 /// Deletes a client and all its grants.

@@ -12,6 +12,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::identity::api_keys::Scope;
+use crate::identity::given_access::Maker;
 use crate::ids::{ClientId, GrantId, OrganizationId, SessionId, SigningKeyId, UserId};
 use crate::store::table::{Table, owner};
 
@@ -60,6 +61,7 @@ pub struct Client {
     pub created_at_ms: u64,
     /// The log index of the last change. Updates pass it as `expected`.
     pub version: u64,
+    pub maker: Maker,
 }
 
 /// A permission that a user grants to a client. Append-only.

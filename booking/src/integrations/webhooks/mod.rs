@@ -11,7 +11,8 @@ use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{ChangeWebhook, WebhookChange, text};
 use crate::finance::merchants::Sealed;
-use crate::ids::{OrganizationId, WebhookId};
+use crate::identity::given_access::{AccessId, Maker};
+use crate::ids::{OrganizationId, UserId, WebhookId};
 use crate::integrations::change_feed::{self, ChangeEvent, Kind, Object};
 use crate::messages::{MessageKind, owners};
 use crate::state::{Context, State};
@@ -57,6 +58,8 @@ pub struct Webhook {
     /// When the server last accepted a delivery.
     pub delivered_at_ms: Option<u64>,
     pub created_at_ms: u64,
+    /// The member who chose the URL, and so where the data goes.
+    pub maker: Maker,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -106,9 +109,16 @@ pub(crate) fn change(
     match &c.change {
         WebhookChange::Create { settings, secret } => create(state, cx, c, settings, secret)?,
         WebhookChange::Update { settings, is_on } => {
-            let off = found?.off;
+            let found = found?;
+            let off = found.off;
             check(settings)?;
+            let maker = if settings.url == found.settings.url {
+                found.maker
+            } else {
+                state.maker_of_new(AccessId::Webhook(c.id), c.organization, cx.actor)?
+            };
             edit(state, cx, c.id, |webhook| {
+                webhook.maker = maker;
                 webhook.settings = settings.clone();
                 webhook.off = is_on.map_or(off, |is_on| if is_on { None } else { off.or(Some(OffReason::ByStaff)) });
                 webhook.changed_at_ms = now_ms;
@@ -174,9 +184,14 @@ fn create(
         changed_at_ms: cx.now_ms,
         delivered_at_ms: None,
         created_at_ms: cx.now_ms,
+        maker: state.maker_of_new(AccessId::Webhook(c.id), c.organization, cx.actor)?,
     };
     state.webhooks.all.insert(&mut cx.journal, c.id, Arc::new(webhook));
     Ok(())
+}
+
+pub(crate) fn set_maker(state: &mut State, cx: &mut Context, id: WebhookId, maker: UserId) {
+    edit(state, cx, id, |webhook| *webhook.maker = Some(maker));
 }
 
 fn check_is_on(webhook: &Webhook) -> Result<(), Rejection> {

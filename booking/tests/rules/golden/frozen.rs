@@ -11,13 +11,14 @@ use super::tracer::trace;
 use super::{RELEASED_RULES, WHAT_TO_DO, from_hex};
 
 /// For each release: the name of the file with the lines that it added, the file's text, and its FNV-1a hash.
-const RELEASED: [(&str, &str, u64); 6] = [
+const RELEASED: [(&str, &str, u64); 7] = [
     ("0.1.0.txt", include_str!("0.1.0.txt"), 0x74c7_ddbc_ff29_3fd6),
     ("0.2.0.txt", include_str!("0.2.0.txt"), 0x6ac0_d042_bfb5_1e81),
     ("0.3.0.txt", include_str!("0.3.0.txt"), 0xea0b_fc2f_aaed_e84b),
     ("0.4.0.txt", include_str!("0.4.0.txt"), 0x6fab_4a5f_032a_345a),
     ("0.5.0.txt", include_str!("0.5.0.txt"), 0x6357_55f4_a689_5fbe),
     ("0.6.0.txt", include_str!("0.6.0.txt"), 0x290f_a77d_53c0_9f48),
+    ("0.7.0.txt", include_str!("0.7.0.txt"), 0xa767_0e4a_2cbd_29fb),
 ];
 
 /// These are read as another command, and never written. The module `legacy` replays logs that have them.

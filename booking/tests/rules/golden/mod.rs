@@ -20,7 +20,7 @@ use booking::{Command, Idempotency, Rejection};
 use crate::fixture::{Fixture, SHOP};
 
 /// The rules version of the last release. New commands and added fields must require a higher one.
-const RELEASED_RULES: u32 = 12;
+const RELEASED_RULES: u32 = 13;
 
 const WHAT_TO_DO: &str = "Data in the old form is in use, and released nodes read and write it. Take the change back.
 A new field must have the type `Added<T, N>`, where N is a rules version that has not been released.";

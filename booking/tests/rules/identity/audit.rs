@@ -6,6 +6,7 @@ use booking::command::{
 };
 use booking::identity::accounts::Role;
 use booking::identity::api_keys::Scope;
+use booking::identity::audit::changes::{FieldChange, FieldValue};
 use booking::identity::audit::{Action, AuditEntry, AuditLog, Origin};
 use booking::identity::openid::ClientDetails;
 use booking::ids::{
@@ -128,7 +129,7 @@ fn staff_sign_ins_are_logged_in_their_organization() {
         "{:?}",
         fixture.state.audit_entries(SHOP).chain(fixture.state.audit_entries(AuditLog::Cluster)).collect::<Vec<_>>()
     );
-    assert!(!dump.contains("x.org") && !dump.contains("hash"), "{dump}");
+    assert!(!dump.contains("x.org") && !dump.contains(r#"hash""#), "{dump}");
 }
 
 #[test]
@@ -232,4 +233,19 @@ fn old_entries_are_purged_from_the_start_of_the_log() {
     );
     assert_eq!(newest_entry(&fixture, SHOP).id.number as usize, old + 1, "the numbers go on");
     assert_invariants(&fixture);
+}
+
+#[test]
+fn the_hash_of_a_new_entry_covers_its_changed_fields() {
+    let mut fixture = with_accounts();
+    fixture.must(Command::SetOperator(SetOperator { user: ADA, is_operator: true }));
+    let entry = newest_entry(&fixture, AuditLog::Cluster);
+    let with_price = |amount| {
+        let after = Some(FieldValue::Number(amount));
+        let change = FieldChange { field: "price".into(), of: None, before: None, after };
+        AuditEntry { changes: Added(Some([change].into())), ..entry.clone() }
+    };
+    let as_older_entry = AuditEntry { hashes_changes: Added(None), ..entry.clone() };
+    let hashes = [&entry, &with_price(1), &with_price(2), &as_older_entry].map(AuditEntry::hash);
+    assert_eq!(std::collections::BTreeSet::from(hashes).len(), 4);
 }

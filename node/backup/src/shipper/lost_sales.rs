@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use booking::command::{ChangeLostSalesSearch, SearchChange};
 use booking::finance::lost_sales::search::{LostSalesSearch, Source};
 use booking::operations::backups::BackupSettings;
-use booking::{Command, Request, rules_version};
+use booking::{Command, Request};
 use tokio::time::{Instant, sleep};
 
 use super::Shipper;
@@ -48,9 +48,6 @@ async fn record(shipper: &Shipper, change: SearchChange) -> Result<(), Error> {
 /// Returns whether any history had grown.
 async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &LostSalesSearch) -> Result<bool, Error> {
     let cluster = &shipper.cluster;
-    if !cluster.state().follows(rules_version::NAMED_LOSSES) {
-        return Err(Error::Unavailable("it is read once all nodes have been upgraded".to_owned()));
-    }
     let (repository, own) = (shipper.open(settings).await?, names::cluster(cluster.status().cluster_id));
     let mut has_grown = false;
     for (id, snapshots) in repository.snapshots().await?.into_iter().filter(|(id, _)| names::cluster_of(id) != own) {

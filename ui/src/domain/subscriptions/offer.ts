@@ -1,5 +1,5 @@
 // A subscription as it is offered: its remaining dates, its prices and what they save.
-import { readAsTicketHolder } from '$lib/api/as-ticket-holder';
+import { type Booking, readAsTicketHolder } from '$lib/api/as-ticket-holder';
 import { client, given, type Schemas } from '$lib/api/client';
 import type { Money, Tier } from '$domain/seat-map/tiers';
 
@@ -7,9 +7,9 @@ export type Offer = Schemas['Package'];
 type Price = Offer['prices'][number];
 export type Band = { id: string; name: string; prices: Price[] };
 
-/** With the token of somebody who holds the subscription, it is also read while it is unpublished. */
-export const readOffer = (id: string, holderToken?: string): Promise<Offer> =>
-  readAsTicketHolder(holderToken, (headers) =>
+/** With a booking of the subscription, it is also read while it is unpublished. */
+export const readOffer = (id: string, booking?: Booking): Promise<Offer> =>
+  readAsTicketHolder(booking, (headers) =>
     given(client.GET('/api/v1/packages/{package}', { params: { path: { package: id } }, headers })),
   );
 

@@ -175,9 +175,11 @@ export class BasketContents {
     if (!isWorthShowing(Date.parse(hold.expires_at)) && !this.linked.includes(hold.id)) return void dropItem(item);
     const subscription = hold.package?.id;
     const [show, seasonOf] = await Promise.all([
-      readShow(hold.showtime, item.token),
+      readShow(hold.showtime, { id: hold.id, token: item.token }),
       subscription
-        ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) => loadHeld(subscription, item.token))
+        ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) =>
+            loadHeld(subscription, { id: hold.id, token: item.token }),
+          )
         : undefined,
     ]);
     const described = { ...item, ...describe(show, seasonOf?.(hold)) };

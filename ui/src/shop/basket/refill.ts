@@ -1,4 +1,5 @@
 // Fills the basket again from an order that ended before it was paid.
+import type { Booking } from '$lib/api/as-ticket-holder';
 import { withCampaign } from '$lib/api/campaign';
 import { client, given, type Schemas } from '$lib/api/client';
 import { holdToken, ofHold, ofOrder, rememberedBuyer } from '$lib/api/kept';
@@ -16,12 +17,12 @@ import type { WantedLines } from './wanted-lines.svelte';
 
 type Order = Schemas['Order'];
 
-async function releasedLine(hold: Hold, orderToken: string): Promise<Line> {
+async function releasedLine(hold: Hold, order: Booking): Promise<Line> {
   const subscription = hold.package?.id;
   const [show, seasonOf] = await Promise.all([
-    readShow(hold.showtime, orderToken),
+    readShow(hold.showtime, order),
     subscription
-      ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) => loadHeld(subscription, orderToken))
+      ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) => loadHeld(subscription, order))
       : undefined,
   ]);
   const item = { ...describe(show, seasonOf?.(hold)), hold: hold.id, token: '', renewal: ofHold(hold.id)?.renewal };
@@ -76,7 +77,9 @@ export async function refill(contents: BasketContents, id: string): Promise<Want
   const order = await given(client.GET('/api/v1/orders/{order}', { params: { path: { order: id } }, headers }));
   markOrdered([], order);
   const hasEnded = order.state === 'cancelled' || order.state === 'failed';
-  const all = hasEnded ? await Promise.all(holdsOf(order).map((hold) => releasedLine(hold, orderToken))) : [];
+  const all = hasEnded
+    ? await Promise.all(holdsOf(order).map((hold) => releasedLine(hold, { id, token: orderToken })))
+    : [];
   // A reload must not bring back what the buyer has removed since.
   history.replaceState(history.state, '', withCampaign('/basket'));
   const lines = all.filter(({ item }) => !itemFor(item.showtime));

@@ -99,12 +99,12 @@
     const recent = orders.flatMap(({ id, items }) =>
       items
         .filter((item) => Date.parse(item.starts_at) > cluster.now() - CHECKED_MS)
-        .map(({ showtime }) => ({ showtime, token: kept.find(({ order }) => order === id)?.token })),
+        .map(({ showtime }) => ({ showtime, id, token: kept.find(({ order }) => order === id)?.token })),
     );
     const loadOne = async (showtime: string) => {
-      const token = recent.find((item) => item.showtime === showtime && item.token)?.token;
+      const booking = recent.find((item) => item.showtime === showtime);
       try {
-        const loaded = await readShowtime(showtime, token);
+        const loaded = await readShowtime(showtime, booking);
         performances = [loaded, ...performances];
       } catch (error) {
         // Without its performance, a row still shows the title and the date that the order has.

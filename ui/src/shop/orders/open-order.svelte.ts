@@ -338,12 +338,12 @@ export class OpenOrder {
   }
 
   private async loadPerformance(id: string, again: boolean): Promise<void> {
-    const token = (this.ticketId && this.holderToken) || this.token;
-    const showtime = (!again && this.showtimes[id]) || (await readShowtime(id, token));
-    const event = (!again && this.events[showtime.event]) || (await readEvent(showtime.event, token));
+    const booking = { id: this.ticketId || this.id, token: (this.ticketId && this.holderToken) || this.token };
+    const showtime = (!again && this.showtimes[id]) || (await readShowtime(id, booking));
+    const event = (!again && this.events[showtime.event]) || (await readEvent(showtime.event, booking));
     this.showtimes[id] = showtime;
     this.events[showtime.event] = event;
-    if (showtime.venue) this.venues[showtime.venue] ??= await readVenue(showtime.venue, token);
+    if (showtime.venue) this.venues[showtime.venue] ??= await readVenue(showtime.venue, booking);
   }
 
   private async loadSeason({ id: order, season_tickets, tickets }: Order): Promise<void> {

@@ -41,7 +41,8 @@ beforeEach(() => {
     const path = new URL(url).pathname.replace('/api/v1/', '');
     const hasToken = [ORDER_TOKEN, HOLDER_TOKEN].some((token) => headers.get('authorization') === `Bearer ${token}`);
     if (hasToken) pathsAskedWithToken.push(path);
-    const answer = unpublished.includes(path) && !hasToken ? 404 : (answers[path] ?? 404);
+    const isBooked = hasToken && ['ord_1', 'tkt_1'].includes(headers.get('x-booking') ?? '');
+    const answer = unpublished.includes(path) && !isBooked ? 404 : (answers[path] ?? 404);
     if (typeof answer === 'number') return Response.json({ code: 'refused', status: answer }, { status: answer });
     if (!headers.get('accept')?.includes('svg')) return Response.json(answer);
     return new Response('<svg/>', { headers: { 'content-type': 'image/svg+xml' } });

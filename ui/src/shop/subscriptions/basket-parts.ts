@@ -1,4 +1,5 @@
 // What the basket loads for a subscription's hold.
+import type { Booking } from '$lib/api/as-ticket-holder';
 import type { Schemas } from '$lib/api/client';
 import { ownPlaces } from '$domain/seat-map/cart';
 import { datesLine, venuesLine } from './subscription-text';
@@ -10,8 +11,8 @@ import SubscriptionTerms from './SubscriptionTerms.svelte';
 export type HeldSeason = ReturnType<typeof describeHeld>;
 
 /** The result describes any hold of this subscription, because holding again may bring other seats and dates. */
-export async function loadHeld(id: string, token: string): Promise<(hold: Schemas['Hold']) => HeldSeason> {
-  const offer = await readOffer(id, token);
+export async function loadHeld(id: string, booking: Booking): Promise<(hold: Schemas['Hold']) => HeldSeason> {
+  const offer = await readOffer(id, booking);
   return (hold) => describeHeld(offer, hold);
 }
 

@@ -11,6 +11,7 @@ use booking::identity::api_keys::Scope;
 use booking::ids::{OrganizationId, ShowtimeId};
 use booking::{State, limits};
 use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
@@ -22,7 +23,7 @@ use crate::http::patch;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::Consistency;
 use crate::http::response::ApiResponse;
-use crate::http::write_request::{LargeWriteRequest, WriteRequest};
+use crate::http::write_request::{BODY_BYTES_MAX, LargeWriteRequest, WriteRequest};
 use crate::json::names;
 
 /// What becomes of the tickets of cancelled showtimes. Anything but `later` needs the scope `sell`.
@@ -42,14 +43,13 @@ enum RefundsJson {
 struct EditBody {
     #[schema(value_type = String)]
     id: ShowtimeId,
-    /// A merge patch, as for updating one showtime.
+    /// A merge patch, as for updating one showtime, and like that of at most 64 KiB.
     #[schema(value_type = std::collections::HashMap<String, Value>)]
-    patch: Map<String, Value>,
+    patch: Box<RawValue>,
     /// The values that you have read for fields of the patch, with null for an absent one. If any has changed since,
     /// the request gets 409 with the reason `changed-meanwhile`.
-    #[serde(default)]
     #[schema(value_type = Option<std::collections::HashMap<String, Value>>)]
-    seen: Map<String, Value>,
+    seen: Option<Box<RawValue>>,
     /// Without it, the preview leaves out a showtime that has a warning, and applying includes it.
     include: Option<bool>,
 }
@@ -79,25 +79,35 @@ struct AppliedJson {
     pending: Option<pending::PendingJson>,
 }
 
+/// The patches stay text until each is needed, because all of them together could fill the node's memory once parsed.
+fn parse_fields(text: &RawValue, pointer: &str) -> Result<Map<String, Value>, Problem> {
+    if text.get().len() > BODY_BYTES_MAX {
+        return Err(Problem::malformed("body", pointer, &format!("expected at most {BODY_BYTES_MAX} bytes")));
+    }
+    serde_json::from_str(text.get()).map_err(|_| Problem::malformed("body", pointer, "expected an object"))
+}
+
 impl EditBody {
-    fn into_edit(self, state: &State, organization: OrganizationId) -> Result<ShowtimeEdit, Problem> {
+    fn into_edit(self, state: &State, organization: OrganizationId, nth: usize) -> Result<ShowtimeEdit, Problem> {
+        let patch = parse_fields(&self.patch, &format!("/showtimes/{nth}/patch"))?;
+        let seen = self.seen.map(|seen| parse_fields(&seen, &format!("/showtimes/{nth}/seen")));
+        let seen = seen.transpose()?.unwrap_or_default();
         let showtime = state.showtime(self.id).filter(|showtime| showtime.organization == organization);
         let showtime = showtime.ok_or_else(|| Kind::NotFound.detail("there is no such showtime"))?;
-        if !self.seen.is_empty() {
+        if !seen.is_empty() {
             let now = serde_json::json!(ShowtimeBody::from_details(state, &showtime.details, true));
-            if let Some((field, _)) =
-                self.seen.iter().find(|(field, seen)| now.get(field).unwrap_or(&Value::Null) != *seen)
+            if let Some((field, _)) = seen.iter().find(|(field, seen)| now.get(field).unwrap_or(&Value::Null) != *seen)
             {
                 let detail = format!("somebody else has changed {field} since you read it");
                 return Err(Kind::Conflict.detail(detail).with_reason("changed-meanwhile"));
             }
         }
-        let current = match self.patch.get("plan").and_then(|plan| plan.as_str()?.parse().ok()) {
+        let current = match patch.get("plan").and_then(|plan| plan.as_str()?.parse().ok()) {
             Some(plan) => details_for_plan(state, showtime, plan)?.0,
             None => showtime.details.clone(),
         };
-        let has_prices = ["price_tiers", "fees", "taxes"].iter().any(|name| self.patch.contains_key(*name));
-        let body = patch::patched(&ShowtimeBody::from_details(state, &current, true), &self.patch.into())?;
+        let has_prices = ["price_tiers", "fees", "taxes"].iter().any(|name| patch.contains_key(*name));
+        let body = patch::patched(&ShowtimeBody::from_details(state, &current, true), &patch.into())?;
         let mut details = body.into_update(state, &current)?;
         if !has_prices {
             details.prices = current.prices;
@@ -137,9 +147,9 @@ async fn read_change(
         (State::clone(&state), state.index())
     };
     let read = move || {
-        let edits = showtimes.into_iter().map(|edit| {
+        let edits = showtimes.into_iter().enumerate().map(|(nth, edit)| {
             let id = edit.id.to_string();
-            edit.into_edit(&state, organization).map_err(|problem| problem.with("showtime", id))
+            edit.into_edit(&state, organization, nth).map_err(|problem| problem.with("showtime", id))
         });
         let edits = edits.collect::<Result<_, Problem>>()?;
         Ok((PreviewRequest { organization, edits, refunds, prices_of }, state, index))
