@@ -24,7 +24,10 @@ const MAY_DIFFER: [&str; 5] = ["now", "index", "epoch", "last_used_at", "origina
 /// Fields that the API no longer has. The changelog names them.
 const REMOVED: [&str; 1] = ["tax_rounding"];
 /// For some routes, the fields that describe the dates which are still to come.
-const EXPIRING: [(&str, &[&str]); 5] = [
+const EXPIRING: [(&str, &[&str]); 7] = [
+    ("customers", &["offers"]),
+    // An early price has ended. The stored `price_tiers` are still compared.
+    ("showtimes", &["sale", "prices", "price_from", "from", "to"]),
     ("memberships", &["uses"]),
     ("packages", &["status", "sale", "home", "max_places_per_order", "current_price", "single_price", "phase", "map"]),
     ("packages", &["untold_overdue"]),
@@ -221,8 +224,9 @@ impl ReleaseFixture {
     async fn compare(&self, cluster: &Cluster, number: usize, is_included: impl Fn(&str) -> bool) {
         let mut differences = Vec::new();
         for (path, old) in self.responses.iter().filter(|(path, _)| is_included(path)) {
-            // The recorded reports count days in UTC.
-            let zone = if path.starts_with("/api/v1/reports?") { "&time_zone=UTC" } else { "" };
+            // Before 0.7, a report counted days in UTC by default.
+            let is_in_utc = old.get("time_zone").is_none_or(|zone| zone == "UTC");
+            let zone = if path.starts_with("/api/v1/reports?") && is_in_utc { "&time_zone=UTC" } else { "" };
             let response = cluster.call(number, &Call::get(&format!("{path}{zone}")).bearer(&self.key)).await.unwrap();
             compare(path, old, &response.expect(200), &mut differences);
         }
@@ -294,8 +298,8 @@ impl ReleaseFixture {
         }
     }
 
-    /// Checks that the ledger includes the orders placed before it was introduced: the reported takings and donations
-    /// must equal the orders' payments minus their refunds.
+    /// Checks that the ledger includes the orders placed before it was introduced: the reported takings, donations
+    /// and write-offs must equal the orders' payments minus their refunds. Selling a gift voucher brings no takings.
     pub async fn assert_ledger_matches_orders(&self, cluster: &Cluster, number: usize) {
         let read = async |path: &str| {
             let call = Call::get(path).bearer(&self.key);
@@ -312,10 +316,13 @@ impl ReleaseFixture {
         assert_eq!(orders["next_cursor"], Value::Null, "more orders than one page");
         let takings =
             |order: &Value| sum(&order["payments"], "/captured/amount") - sum(&order["refunds"], "/amount/amount");
-        let takings: i64 = list(&orders["items"]).iter().map(takings).sum();
+        let sells_voucher = |order: &Value| order["lines"][0]["kind"] == "gift_voucher";
+        let takings: i64 = list(&orders["items"]).iter().filter(|order| !sells_voucher(order)).map(takings).sum();
         assert!(takings > 0, "{orders}");
         let sections = read("/api/v1/reports").await["sections"].take();
-        assert_eq!(sum(&sections, "/total/takings") + sum(&sections, "/total/donations"), takings);
+        let reported =
+            ["/total/takings", "/total/donations", "/total/written_off"].map(|figure| sum(&sections, figure));
+        assert_eq!(reported.iter().sum::<i64>(), takings, "{sections}");
     }
 }
 

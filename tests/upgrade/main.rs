@@ -93,6 +93,7 @@ async fn node_by_node_while_sales_go_on() {
     let stripe = Stripe::start().await;
     let setup = stripe.configure(released.configure(Setup::nodes(3).small_snapshots().binary(&old).exclusive(), 3));
     let mut cluster = Cluster::start_from_data(setup, &released.operator_key, |node| released.restore_to(node)).await;
+    cluster.cli_ok(1, &["backup", "open-sales"]).await;
     let old_rules = wait_for_newest_rules(&cluster).await;
     let stage = SalesFixture::create(&mut cluster, FixtureSpec { showtimes: 4, ..FixtureSpec::default() }).await;
     // Most holds are released, so that the seats last until the end.

@@ -93,7 +93,8 @@ async fn the_link_in_the_receipt_carries_a_notice_out_at_once() {
 #[tokio::test]
 async fn an_orders_token_does_not_reveal_that_its_address_has_another_membership() {
     let (shop, mut notice) = with_member().await;
-    let (node, (link, token)) = (&shop.node, mailed_link(&shop, "Your order").await);
+    let node = &shop.node;
+    let (link, token) = mailed_link(&shop, "Your order").await;
     let scheme = get(node, "memberships").await["items"][0]["scheme"].take();
     let body = json!({"memberships": [{"scheme": scheme}], "buyer": {"name": "Ada", "email": "ada@example.com"},
         "payment": {"method": "mock"}});
