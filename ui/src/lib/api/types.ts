@@ -1262,7 +1262,10 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Remove a node */
+        /**
+         * Remove a node
+         * @description 409 `conflict` if too few of the other nodes are running to go on selling. After a 504, repeat the request with the same `Idempotency-Key`.
+         */
         delete: operations["delete_cluster_nodes_node"];
         options?: never;
         head?: never;
@@ -1279,7 +1282,7 @@ export interface paths {
         get?: never;
         /**
          * Take a node out of service, or back into service
-         * @description `readyz` then returns 503, so that load balancers stop sending requests. The node accepts no new live connections and hands over leadership, but keeps its copy of the data up to date and still answers requests. Lasts until it is undone or the node restarts.
+         * @description `readyz` then returns 503, so that load balancers stop sending requests. The node accepts no new live connections and hands over leadership, but keeps its copy of the data up to date and still answers requests. Lasts until it is undone or the node restarts. 409 `conflict` if other nodes are down or drained, and the cluster could not do without this one.
          */
         put: operations["put_cluster_nodes_node_draining"];
         post?: never;
@@ -3725,6 +3728,26 @@ export interface paths {
         patch: operations["patch_organizations_organization"];
         trace?: never;
     };
+    "/api/v1/organizations/{organization}/access-takeovers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take over API keys, webhooks, apps, invitations and report links
+         * @description You become their maker, so that they outlast their former maker's role. Their secrets stay the same. Only an owner who is signed in can do this.
+         */
+        post: operations["post_organizations_organization_access-takeovers"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{organization}/erasures": {
         parameters: {
             query?: never;
@@ -3980,32 +4003,16 @@ export interface paths {
         post?: never;
         /**
          * Remove a member
-         * @description Takes effect at once. The last owner cannot be removed. Members can remove themselves.
+         * @description Takes effect at once. The last owner cannot be removed. Members can remove themselves. The member's API keys and other `given-access` end, unless another owner has taken them over.
          */
         delete: operations["delete_organizations_organization_members_user"];
         options?: never;
         head?: never;
         /**
          * Change a member's role
-         * @description Takes effect at once. The last owner cannot get another role.
+         * @description Takes effect at once. The last owner cannot get another role. The member's API keys and other `given-access` end if the new role could not have made them.
          */
         patch: operations["patch_organizations_organization_members_user"];
-        trace?: never;
-    };
-    "/api/v1/organizations/{organization}/access-takeovers": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        post: operations["post_organizations_organization_access-takeovers"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
         trace?: never;
     };
     "/api/v1/organizations/{organization}/members/{user}/given-access": {
@@ -4015,6 +4022,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
+        /**
+         * List what would end with a member's role
+         * @description The API keys, webhooks, apps, invitations and report links that end if the member is removed or gets this role. Those whose maker is unknown are listed too, if the member could have made them. Needs the scope `members`, unless you are that member.
+         */
         get: operations["get_organizations_organization_members_user_given-access"];
         put?: never;
         post?: never;
@@ -4035,7 +4046,7 @@ export interface paths {
         put?: never;
         /**
          * Transfer your ownership to another member
-         * @description The member becomes an owner, and you become staff.
+         * @description The member becomes an owner, and you become staff. Your API keys, webhooks, apps and invitations end.
          */
         post: operations["post_organizations_organization_members_user_ownership"];
         delete?: never;
@@ -7653,6 +7664,10 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        AccessTakeover: {
+            /** @description From the list of a member's given access. */
+            ids: string[];
+        };
         /** @description The account of the user who is signed in. */
         Account: {
             created_at: components["schemas"]["Time"];
@@ -7728,32 +7743,14 @@ export interface components {
          * @enum {string}
          */
         AnswerKind: "text" | "choice" | "yes_no" | "name";
-        AccessTakeover: {
-            ids: string[];
-        };
-        GivenAccess: {
-            can_take_over: boolean;
-            ends: boolean;
-            id: string;
-            kind: "api_key" | "webhook" | "app" | "invitation" | "report_link";
-            last_used_at?: components["schemas"]["Time"] | null;
-            name: string;
-        };
-        GivenAccessList: {
-            items: components["schemas"]["GivenAccess"][];
-        };
-        Maker: {
-            id: string;
-            name: string;
-        };
         ApiKey: {
-            made_by?: components["schemas"]["Maker"] | null;
             created_at?: components["schemas"]["Time"] | null;
             /** @description Whether the key no longer works: `expires_at` has passed, or the cluster secret that it came from was replaced. */
             expired?: boolean;
             expires_at?: components["schemas"]["Time"] | null;
             id: string;
             last_used_at?: components["schemas"]["Time"] | null;
+            made_by?: components["schemas"]["Maker"] | null;
             name: string;
             organization: string;
             /** @description Start of the secret, to recognize the key. Only `usk_` once the cluster secret that it came from is removed. */
@@ -8262,7 +8259,6 @@ export interface components {
             /** @description Whether staff recorded a transfer of this amount for the order. Assigning the credit then confirms that record, and the money counts once. */
             recorded: boolean;
         };
-        /** @description Exactly one of these fields must be given. */
         /** @description A line that names two currencies. */
         BankCurrencyConflict: {
             /** @description The currency of the sign or code beside the amount. */
@@ -8271,6 +8267,7 @@ export interface components {
             column: string;
             line: number;
         };
+        /** @description Exactly one of these fields must be given. */
         BankDecisionBody: {
             /** @description Marks the credit as unrelated to tickets. */
             ignore?: boolean | null;
@@ -8983,8 +8980,8 @@ export interface components {
              * @description Last log index that this node knows to be committed.
              */
             committed: number;
-            /** @description The active health conditions. Missing if the node runs an older version. */
-            conditions?: components["schemas"]["HealthCondition"][];
+            /** @description The active health conditions. */
+            conditions: components["schemas"]["HealthCondition"][];
             /** Format: int64 */
             epoch: number;
             figures: components["schemas"]["ClusterFigures"];
@@ -9482,14 +9479,14 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "access_taken_over" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported" | "links_replaced" | "termination_changed" | "tickets_scanned" | "extras_collected" | "waitlist_joined" | "waitlist_entry_changed" | "alert_requested" | "consent_given" | "consent_refused" | "template_saved" | "image_changed" | "membership_activated" | "party_rung" | "pickup_changed" | "termination_declared" | "letters_posted" | "right_brought_back" | "account_created" | "rolled_over" | "swap_round_ended" | "admission_undone" | "guests_added" | "gifts_imported";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported" | "links_replaced" | "termination_changed" | "tickets_scanned" | "extras_collected" | "waitlist_joined" | "waitlist_entry_changed" | "alert_requested" | "consent_given" | "consent_refused" | "template_saved" | "image_changed" | "membership_activated" | "party_rung" | "pickup_changed" | "termination_declared" | "letters_posted" | "right_brought_back" | "account_created" | "rolled_over" | "swap_round_ended" | "admission_undone" | "guests_added" | "gifts_imported" | "access_taken_over";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
             actor_name?: string | null;
             address?: string | null;
             at: components["schemas"]["Time"];
-            /** @description The fields that were changed. They are not part of the hash. */
+            /** @description The fields that were changed. The hash covers them in entries from version 0.8.0 on. */
             changes?: components["schemas"]["AuditChange"][];
             /**
              * Format: int32
@@ -10794,6 +10791,23 @@ export interface components {
             /** @description One of the `lost` files. */
             file: string;
         };
+        GivenAccess: {
+            /** @description Whether the caller is another owner who has all its scopes. */
+            can_take_over: boolean;
+            /** @description True if the member is its maker, so that it ends with the change. False if its maker is unknown: it stays unless you delete it. */
+            ends: boolean;
+            /** @description For a report link, the ID of its event. */
+            id: string;
+            kind: components["schemas"]["GivenAccessKind"];
+            last_used_at?: components["schemas"]["Time"] | null;
+            /** @description The name of a key or an app, a webhook's URL, the invited address, or the event's title. */
+            name: string;
+        };
+        /** @enum {string} */
+        GivenAccessKind: "api_key" | "webhook" | "app" | "invitation" | "report_link";
+        GivenAccessList: {
+            items: components["schemas"]["GivenAccess"][];
+        };
         GivenAnswer: {
             /** @description `yes` or `no` for a yes/no question; empty removes an earlier answer. */
             answer: string;
@@ -10967,7 +10981,7 @@ export interface components {
             scheme?: string | null;
         };
         /**
-         * @description Who is meant if the e-mail address is known only under other names. `ask` refuses with the reason `name-differs`, and with the `customers` if the caller is staff or has proved the address. It is the default for a membership or a new subscription; other orders are asked about only at the box office. An `other_person` becomes a new customer in that household, in the shop once they have paid. If there is nothing to pay, they must have proved the address (`address-unproved`). `same_person` is refused with `name-needed` if several people have the address.
+         * @description Who is meant if the e-mail address is known only under other names. `ask` refuses with the reason `name-differs` and the `customers`. It is the default for a membership or a new subscription; other orders are asked about only at the box office. An `other_person` becomes a new customer in that household, in the shop once they have paid. `same_person` is refused with `name-needed` if several people have the address. A caller who is not staff and has not proved the address is never refused: `ask` then means `other_person`, and an order with nothing to pay goes to the customer who has the address.
          * @enum {string}
          */
         IfNameDiffers: "same_person" | "other_person" | "ask";
@@ -11333,8 +11347,8 @@ export interface components {
              * @description No longer retried. They are kept for 30 days. Those that were no longer relevant do not count.
              */
             failed: number;
-            /** @description The channels on which no messages go out for now. Missing if the node runs an older version. */
-            pauses?: components["schemas"]["SendingPause"][];
+            /** @description The channels on which no messages go out for now. */
+            pauses: components["schemas"]["SendingPause"][];
             /** Format: int64 */
             waiting: number;
         };
@@ -11666,6 +11680,11 @@ export interface components {
         };
         /** @enum {string} */
         MailWay: "email" | "sms" | "push";
+        /** @description The member who answers for something. It ends when that member loses the right to make it. */
+        Maker: {
+            id: string;
+            name: string;
+        };
         /** @description A payment, payout or cash movement that staff recorded by hand. */
         ManualPosting: {
             /**
@@ -12519,12 +12538,12 @@ export interface components {
             node: string;
             /**
              * Format: int64
-             * @description How far the node's clock is ahead of cluster time. Null if the node does not answer or runs an older version.
+             * @description How far the node's clock is ahead of cluster time. Null if the node does not answer.
              */
             offset_ms?: number | null;
             public_url: string;
         };
-        /** @description A node's figures are null if it does not respond, or runs an older version. */
+        /** @description A node's figures are null if it does not respond. */
         NodeHealth: {
             certificate_expires_at?: components["schemas"]["Time"] | null;
             /**
@@ -12850,7 +12869,7 @@ export interface components {
             extras?: components["schemas"]["WantedExtra"][];
             gift?: components["schemas"]["WantedGift"] | null;
             /** @description Holds for one or more showtimes of an organization. Empty for a donation or a membership alone, or with `adds_to`. */
-            holds: string[];
+            holds?: string[];
             /** @description Only at the box office: a showtime for which the tickets are admitted at once. */
             let_in?: string | null;
             /** @description If the buyer has ticked a box for marketing e-mails: its wording. */
@@ -14192,7 +14211,7 @@ export interface components {
         Readiness: {
             cluster_time?: components["schemas"]["Time"] | null;
             ready: boolean;
-            /** @description Why it is not ready: `draining`, `not-joined`, `damaged`, `no-leader`, `removed`, `behind`, `stopped`. */
+            /** @description Why it is not ready: `draining`, `not-joined`, `damaged`, `no-leader`, `removed`, `behind`, `stopped`. `no-leader` also means a leader that cannot commit a write. */
             reasons: string[];
             /** @description IDs of the cluster secrets that are valid on this node, newest first. They reveal nothing about the secrets. */
             secrets: string[];
@@ -15223,7 +15242,7 @@ export interface components {
             id: string;
             /** @description Without it, the preview leaves out a showtime that has a warning, and applying includes it. */
             include?: boolean | null;
-            /** @description A merge patch, as for updating one showtime. */
+            /** @description A merge patch, as for updating one showtime, and like that of at most 64 KiB. */
             patch: {
                 [key: string]: unknown;
             };
@@ -15736,7 +15755,7 @@ export interface components {
             /** @description The name of a subscription's next season, if that has been ordered already. That order stands. */
             renewed_as?: string | null;
             set_off?: components["schemas"]["Money"] | null;
-            /** @description Whether another period takes the place of one that is withdrawn from. */
+            /** @description Whether another period takes the place of one that is withdrawn from. Only staff, and a caller who has signed in with the member's address or has their `X-Member-Token`, are told: an order's token does not prove its address. */
             stays_member: boolean;
         };
         /** @enum {string} */
@@ -15779,8 +15798,8 @@ export interface components {
         ThisNode: {
             /** Format: int64 */
             applied: number;
-            /** @description The time by the machine's own clock. Missing if the node runs an older version. */
-            clock?: components["schemas"]["Time"];
+            /** @description The time by the machine's own clock. */
+            clock: components["schemas"]["Time"];
             /** Format: int64 */
             committed: number;
             /** @description Why the node cannot take part in the cluster; absent if it can. */
@@ -15835,8 +15854,8 @@ export interface components {
              * @description Size in bytes of the node's copy of the state on disk.
              */
             state_bytes: number;
-            /** @description The node's request counters. Missing if the node runs an older version. */
-            traffic?: components["schemas"]["NodeTraffic"];
+            /** @description The node's request counters. */
+            traffic: components["schemas"]["NodeTraffic"];
             version: string;
         };
         /** @description A ticket for one place at one showtime. */
@@ -17705,6 +17724,11 @@ export interface components {
         "If-None-Match": string;
         /** @description The solved challenge from a `proof-required` problem */
         "X-Altcha": string;
+        /**
+         * @description The ID of your order or hold, or of a ticket that was passed on to you. With its token, or while you are signed
+         *     in, you can read what it is for even if that is not public.
+         */
+        "X-Booking": string;
         /** @description The cluster's secret */
         "X-Cluster-Secret": string;
         /**
@@ -17750,6 +17774,8 @@ export interface components {
         counts_only: boolean;
         /** @description ID of the credit */
         credit: string;
+        /** @description For a file with a `conflicting_currency`: which of the two counts */
+        currency_from: "amount" | "column";
         /** @description `next_cursor` of the previous page */
         cursor: string;
         /** @description ID of the customer */
@@ -17758,8 +17784,6 @@ export interface components {
         "customer-2": string;
         /** @description For a file with an `ambiguous_date` */
         date_order: "day_first" | "month_first";
-        /** @description For a file with a `conflicting_currency`: which of the two counts */
-        currency_from: "amount" | "column";
         /** @description ID of the device */
         device: string;
         /** @description The buyer's whole e-mail address */
@@ -20801,6 +20825,11 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
+                /**
+                 * @description The ID of your order or hold, or of a ticket that was passed on to you. With its token, or while you are signed
+                 *     in, you can read what it is for even if that is not public.
+                 */
+                "X-Booking"?: components["parameters"]["X-Booking"];
                 /** @description The `ETag`s that you have */
                 "If-None-Match"?: components["parameters"]["If-None-Match"];
             };
@@ -23890,6 +23919,34 @@ export interface operations {
             200: components["responses"]["200-24"];
         };
     };
+    "post_organizations_organization_access-takeovers": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the organization */
+                organization: components["parameters"]["organization"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AccessTakeover"];
+            };
+        };
+        responses: {
+            /** @description Taken over */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
     post_organizations_organization_erasures: {
         parameters: {
             query?: never;
@@ -24390,17 +24447,26 @@ export interface operations {
     "get_organizations_organization_members_user_given-access": {
         parameters: {
             query?: {
-                role?: components["schemas"]["Role"];
+                /** @description The member's next role. Leave it out if the member is to be removed. */
+                role?: "scanner" | "staff" | "owner" | "box_office" | "accountant";
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
             };
-            header?: never;
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
             path: {
+                /** @description ID of the organization */
                 organization: components["parameters"]["organization"];
+                /** @description User ID */
                 user: components["parameters"]["user"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
+            /** @description The list */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -24408,31 +24474,6 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["GivenAccessList"];
                 };
-            };
-        };
-    };
-    "post_organizations_organization_access-takeovers": {
-        parameters: {
-            query?: never;
-            header?: {
-                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
-            };
-            path: {
-                organization: components["parameters"]["organization"];
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["AccessTakeover"];
-            };
-        };
-        responses: {
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
             };
         };
     };
@@ -25035,6 +25076,11 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
+                /**
+                 * @description The ID of your order or hold, or of a ticket that was passed on to you. With its token, or while you are signed
+                 *     in, you can read what it is for even if that is not public.
+                 */
+                "X-Booking"?: components["parameters"]["X-Booking"];
                 /** @description The `ETag`s that you have */
                 "If-None-Match"?: components["parameters"]["If-None-Match"];
             };
@@ -26699,6 +26745,11 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
+                /**
+                 * @description The ID of your order or hold, or of a ticket that was passed on to you. With its token, or while you are signed
+                 *     in, you can read what it is for even if that is not public.
+                 */
+                "X-Booking"?: components["parameters"]["X-Booking"];
                 /** @description The `ETag`s that you have */
                 "If-None-Match"?: components["parameters"]["If-None-Match"];
             };
@@ -29004,6 +29055,11 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
+                /**
+                 * @description The ID of your order or hold, or of a ticket that was passed on to you. With its token, or while you are signed
+                 *     in, you can read what it is for even if that is not public.
+                 */
+                "X-Booking"?: components["parameters"]["X-Booking"];
                 /** @description The `ETag`s that you have */
                 "If-None-Match"?: components["parameters"]["If-None-Match"];
             };
