@@ -18,14 +18,14 @@ export const moving = (demo) => ({
     const page = await visitor(DESK);
     await signIn(demo, page);
     await page.goto(`${demo.url}/admin/move-in/tickets`);
-    const take = async (wrong, isFirst = false) => {
+    const take = async (wrong) => {
       await page.locator('input[type=file]').first().setInputFiles(file);
-      if (isFirst) await page.getByRole('radio', { name: 'Zoë Öz (Western European)' }).check();
+      await page.getByRole('radio', { name: 'Zoë Öz (Western European)' }).check();
       await page.locator('[data-sample]').getByText('Zoë Öz', { exact: true }).first().waitFor();
       await page.locator('[data-show]').selectOption(id);
       await page.locator(`[data-told][data-wrong="${wrong}"]`).waitFor();
     };
-    await take(1, true);
+    await take(1);
     await page.getByText('No such seat').waitFor();
     await look(page, 'tickets-check');
     assert.deepEqual(page.complaints, []);
