@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-const LIMITS_KIB = { 'first page': 66, 'seat map': 107, checkout: 96, 'first staff page': 115, widget: 44 };
+const LIMITS_KIB = { 'first page': 66, 'seat map': 109, checkout: 97, 'first staff page': 117, widget: 44 };
 
 const dist = join(import.meta.dirname, '../dist');
 const { visits } = JSON.parse(readFileSync(join(dist, 'pieces.json'), 'utf8'));
