@@ -26,7 +26,7 @@ const REMOVED: [&str; 1] = ["tax_rounding"];
 /// For some routes, the fields that describe the dates which are still to come.
 const EXPIRING: [(&str, &[&str]); 7] = [
     ("customers", &["offers"]),
-    // An early price has ended. The stored `price_tiers` are still compared.
+    // A showtime that is over is shown without its early prices. Its stored `price_tiers` are still compared.
     ("showtimes", &["sale", "prices", "price_from", "from", "to"]),
     ("memberships", &["uses"]),
     ("packages", &["status", "sale", "home", "max_places_per_order", "current_price", "single_price", "phase", "map"]),
@@ -224,7 +224,7 @@ impl ReleaseFixture {
     async fn compare(&self, cluster: &Cluster, number: usize, is_included: impl Fn(&str) -> bool) {
         let mut differences = Vec::new();
         for (path, old) in self.responses.iter().filter(|(path, _)| is_included(path)) {
-            // Before 0.7, a report counted days in UTC by default.
+            // Releases before 0.7.0 counted a report's days in UTC by default, so the request must name that zone.
             let is_in_utc = old.get("time_zone").is_none_or(|zone| zone == "UTC");
             let zone = if path.starts_with("/api/v1/reports?") && is_in_utc { "&time_zone=UTC" } else { "" };
             let response = cluster.call(number, &Call::get(&format!("{path}{zone}")).bearer(&self.key)).await.unwrap();
